@@ -24,10 +24,12 @@ from bot.framework.records import access
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Block,
     Button,
     Closing,
     Heading,
     Marker,
+    Options,
     Row,
     Screen,
     Table,
@@ -63,8 +65,7 @@ def show_typed_hall(request: Request, agenda_item: AgendaItem, digest: int) -> S
     mark = partial(MarkInTypedHall, agenda_item.id, digest)
     return screen(
         Heading(Text("hall-who-was-there"), summary=texts[digest]),
-        _hall_table(request, meeting, seats, hall_ids, mark),
-        _describe_hall(len(hall_ids), has_quorum=has_quorum),
+        *_hall_blocks(request, meeting, seats, hall_ids, mark, has_quorum=has_quorum),
         buttons=[who_came_button(meeting), back],
         source=show(digest),
     )
@@ -114,11 +115,11 @@ def show_ballot_hall(request: Request, ballot: Ballot) -> Screen:
     hall = load_hall(request, meeting, ballot)
     hall_ids = {entry.organisation_id for entry in hall.present}
     seats = _list_came(request, meeting, ballot)
+    mark = partial(MarkInBallotHall, ballot.id)
     back = Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back()
     return screen(
         Heading(Text("hall-who-was-there"), summary=show_wording(ballot)),
-        _hall_table(request, meeting, seats, hall_ids, partial(MarkInBallotHall, ballot.id)),
-        _describe_hall(len(hall_ids), has_quorum=hall.has_quorum),
+        *_hall_blocks(request, meeting, seats, hall_ids, mark, has_quorum=hall.has_quorum),
         buttons=[who_came_button(meeting), back],
         source=callbacks.ShowBallotHall(ballot.id),
     )
@@ -152,15 +153,23 @@ def _check_came(seats: Sequence[Seat], organisation_id: int) -> None:
         raise Refusal("hall-not-checked-in")
 
 
-def _hall_table(
+def _hall_blocks(
     request: Request,
     meeting: Meeting,
     seats: Sequence[Seat],
     hall_ids: Collection[int],
     mark: Callable[[int, int], Callback],
-) -> Table[Seat]:
-    """List these voters under their numbers of the check-in. A mark moves no row."""
+    *,
+    has_quorum: bool,
+) -> list[Block]:
+    """List these voters in the order of the check-in, and count them. A mark moves no row.
+
+    A chat has their numbers, and a page has a box to tick for each.
+    """
     numbers = number_invitees(request, meeting)
+    seats = sorted(seats, key=lambda seat: numbers[invitee_key(seat)])
+    turnout = Text.of("hall-was-there", count=len(hall_ids), quorate=int(has_quorum))
+    hint = Text("hall-who-was-there-hint")
 
     def to_row(seat: Seat) -> Row:
         is_ticked = seat.organisation_id in hall_ids
@@ -171,12 +180,14 @@ def _hall_table(
             number=numbers[invitee_key(seat)],
         )
 
-    return Table(sorted(seats, key=lambda seat: numbers[invitee_key(seat)]), to_row)
+    def to_option(seat: Seat) -> Button:
+        is_ticked = seat.organisation_id in hall_ids
+        callback = mark(seat.organisation_id, int(not is_ticked))
+        return Button(Text.of("as-is", text=seat.name), callback, is_chosen=is_ticked)
 
-
-def _describe_hall(count: int, *, has_quorum: bool) -> Closing:
-    turnout = Text.of("hall-was-there", count=count, quorate=int(has_quorum))
-    return Closing(lines(turnout, Text("hall-who-was-there-hint")))
+    if request.is_in_chat:
+        return [Table(seats, to_row), Closing(lines(turnout, hint))]
+    return [Options(turnout, [to_option(seat) for seat in seats], hint, is_multiple=True)]
 
 
 FEATURE = routes.feature()

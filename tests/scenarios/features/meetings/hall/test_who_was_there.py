@@ -526,3 +526,12 @@ async def test_pressed_vote_stays_in_the_hall_and_a_hand_is_erased_only_after_as
 
     assert has_text(cluster.alert(ORGANISER), "ballot-is-final")
     assert await list_in_ballot(cluster) == {1, 2, 4, 5, 6, 7}
+
+
+async def test_a_page_shows_the_hall_as_ticked_options(cluster: World):
+    await resolve(cluster, await begin(cluster, 6))
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens(f"/agenda/1/hall/{DIGEST}")
+
+    assert "✓" not in await browser.presses(name_of(6))
+    assert set(browser.chosen_options) == {name_of(id_) for id_ in range(1, 6)}
