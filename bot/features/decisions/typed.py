@@ -10,7 +10,7 @@ from typing import TypeVar
 from zlib import crc32
 
 from bot.features.assembly.models import AgendaItem, Decision, Moment, Timing
-from bot.features.assembly.operations.cards import redraw_minutes
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.halls import find_quorate_moment
 from bot.features.assembly.operations.roll import fix_moment, load_turnout, release_newcomers
 from bot.features.decisions.wording import capitalise, starts_with_verb
@@ -277,7 +277,7 @@ def save_moment(context: Context, item: AgendaItem, place: int, moment: Moment) 
         context.audit("resolution hall corrected", meeting=item.meeting_id, item=item.id)
     release_newcomers(context, item.meeting_id)
     context.redraw_cards(saved)
-    redraw_minutes(context, item.meeting_id)
+    redraw_business(context, item.meeting_id)
     return saved
 
 

@@ -514,6 +514,8 @@ def schedule_invitations(context: Context) -> None:
     for meeting in context.store.meetings.list_unclosed():
         if _takes_invitations(context, meeting):
             context.store.jobs.schedule(INVITE_JOB, str(meeting.id), context.now)
+        if meeting.stage(context.now) is MeetingStage.RUNNING:  # even if it overruns
+            redraw_business(context, meeting.id)
 
 
 def update_invitations(job: JobContext) -> None:

@@ -20,6 +20,7 @@ from bot.features.meetings import keys
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.forms import PHONE
+from bot.features.people.members import members_have_changed
 from bot.features.people.models import PowerOfAttorney
 from bot.features.polls import services as polls
 from bot.features.polls.callbacks import ShowPollAnswers
@@ -30,6 +31,7 @@ from bot.framework.records.models import Subject
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from tests.support.labels import ru, ticked
 from tests.support.samples import minutes as samples
+from tests.support.samples.minutes import name_of
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import reach_deadline, send_vote
@@ -471,6 +473,25 @@ async def test_earlier_list_of_hands_follows_who_is_out_of_the_hall(cluster):
     assert await count_messages_with("Без отметки — 1") == 2
     await as_organiser(cluster, lambda request: votes.mark_not_voting(request, ballot, [2]))
     assert await count_messages_with("Без отметки — 2") == 2
+
+
+async def test_the_chairs_list_gains_a_newcomer_while_the_meeting_overruns(cluster):
+    meeting = await assembly.add_meeting(cluster, chair_id=await person_id(cluster, BEN))
+    await assembly.add_ballot(cluster, meeting)
+    await press(cluster, BEN, ShowAttendance(meeting.id))
+    await advance_time(cluster, hours=2, minutes=30)
+    await add_voters(cluster, 5)
+    await as_organiser(cluster, members_have_changed)
+    await advance_time(cluster, seconds=5)
+    assert name_of(5) in cluster.screen(BEN)
+
+
+async def test_a_ballot_without_voters_cannot_be_put_to_the_vote(cluster):
+    meeting = await assembly.add_meeting(cluster, "О смете")
+    ballot = await assembly.add_ballot(cluster, meeting, is_open=False, left_out_ids=(1, 2, 3))
+    await press(cluster, ORGANISER, ShowHands(ballot.id))
+    assert ru("record-edit") in cluster.labels(ORGANISER)
+    assert ru("hall-vote") not in cluster.labels(ORGANISER)
 
 
 async def test_an_open_ballot_has_no_options_while_its_meeting_is_put_off(cluster):

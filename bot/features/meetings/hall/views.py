@@ -119,7 +119,7 @@ def list_steps(request: Request, hall: Hall) -> list[Button]:
 def _list_first_steps(request: Request, hall: Hall) -> list[Button]:
     ballot = hall.ballot
     edit = Button(Text("record-edit"), EditRecord.of(ballot), row=3)
-    if hall.stage is MeetingStage.BEFORE or must_be_edited(request, ballot):
+    if hall.stage is MeetingStage.BEFORE or not hall.box.voters or must_be_edited(request, ballot):
         return [edit]
     steps = []
     if hall.may_be_unanimous:

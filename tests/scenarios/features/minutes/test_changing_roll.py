@@ -23,6 +23,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import adopt_unanimously, list_items, open_item
 from tests.support.steps.callbacks import press, press_forged
+from tests.support.steps.live_cards import advance_time
 from tests.support.steps.minutes import (
     issue_minutes,
     person_id,
@@ -32,7 +33,7 @@ from tests.support.steps.minutes import (
 )
 from tests.support.steps.people import as_organiser, change_status
 from tests.support.steps.voters import add_voters
-from tests.support.users import ORGANISER
+from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
 
 FEE = "Установить взнос"
@@ -185,6 +186,23 @@ async def test_resolution_that_gains_its_quorum_is_no_correction_of_another(clus
     assert f"1.1.\t{PLAN}.\nРедакционная поправка: {PLAN} работы." in minutes
     assert f"1.2.\t{FEE}." in minutes
     assert decisions == [PLAN, FEE]
+
+
+async def test_old_list_drops_a_newcomer_who_no_longer_counts(cluster: World):
+    meeting = await begin(cluster, 1, 2, 3)
+    await add_voters(cluster, 6, 7)
+    await resolve(cluster, meeting, PLAN)
+    await issue_minutes(cluster, meeting)
+    assert name_of(6) in await press(
+        cluster, SECOND_ORGANISER, callbacks.ShowAttendance(meeting.id)
+    )
+    await advance_time(cluster, hours=3)
+
+    await open_item(cluster, meeting)
+    await cluster.presses_keys(ORGANISER, "typed-was-before", "correction-yes")
+    await advance_time(cluster, seconds=5)
+    assert name_of(1) in cluster.screen(SECOND_ORGANISER)
+    assert name_of(6) not in cluster.screen(SECOND_ORGANISER)
 
 
 async def test_newcomer_votes_at_a_meeting_that_overruns(cluster: World):
