@@ -486,6 +486,21 @@ async def test_the_chairs_list_gains_a_newcomer_while_the_meeting_overruns(clust
     assert name_of(5) in cluster.screen(BEN)
 
 
+async def test_the_chairs_notice_of_a_counted_ballot_follows_its_next_round(cluster):
+    meeting = await assembly.add_meeting(cluster, chair_id=await person_id(cluster, BEN))
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting, procedure=Procedure.SECRET)
+    await as_organiser(cluster, lambda request: send_ballot(request, meeting, ballot))
+    await advance_time(cluster, seconds=5)
+    counted = await assembly.close_ballot(cluster, ballot)
+    await advance_time(cluster, seconds=5)
+    assert ru("hall-next-round") in list_all_labels(cluster, BEN)
+
+    await as_organiser(cluster, lambda request: ballots.add_next_round(request, counted))
+    await advance_time(cluster, seconds=5)
+    assert ru("hall-next-round") not in list_all_labels(cluster, BEN)
+
+
 async def test_a_ballot_without_voters_cannot_be_put_to_the_vote(cluster):
     meeting = await assembly.add_meeting(cluster, "О смете")
     ballot = await assembly.add_ballot(cluster, meeting, is_open=False, left_out_ids=(1, 2, 3))

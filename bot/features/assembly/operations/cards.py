@@ -16,10 +16,15 @@ def redraw_business(context: Context, meeting_id: int) -> None:
     context.redraw_cards(
         Subject("meeting", meeting_id), only_pages=meeting.is_remote, keeps_marks=True
     )
-    records: list[Record] = [*context.store.agenda.list_for(meeting_id)]
-    records += context.store.ballots.list_for_meeting(meeting_id)
+    ballots = context.store.ballots.list_for_meeting(meeting_id)
+    records: list[Record] = [*context.store.agenda.list_for(meeting_id), *ballots]
     for record in records:
         context.redraw_cards(record, only_pages=True, keeps_marks=True)
+    # A counted ballot's notice has become its page, with more buttons for those who run it.
+    runner_ids = {*meeting.officer_ids, *context.store.organisers.list_ids()}
+    for ballot in ballots:
+        if ballot.verdict:
+            context.store.cards.mark_stale_for_people(Subject.of(ballot), runner_ids, context.now)
     redraw_minutes(context, meeting_id)
 
 
