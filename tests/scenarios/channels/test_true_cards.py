@@ -11,7 +11,13 @@ import pytest
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.absentee import services as absentee
 from bot.features.announcements.callbacks import ShowAnnouncement
-from bot.features.assembly.callbacks import ShowAgendaItem, ShowAttendance, ShowBallot, ShowHands
+from bot.features.assembly.callbacks import (
+    NextRoundInHall,
+    ShowAgendaItem,
+    ShowAttendance,
+    ShowBallot,
+    ShowHands,
+)
 from bot.features.assembly.models import Body, Procedure, Threshold, VotingTerms
 from bot.features.assembly.operations import ballots, meetings, votes
 from bot.features.ballots.sending_to_phones import send_ballot
@@ -494,11 +500,11 @@ async def test_the_chairs_notice_of_a_counted_ballot_follows_its_next_round(clus
     await advance_time(cluster, seconds=5)
     counted = await assembly.close_ballot(cluster, ballot)
     await advance_time(cluster, seconds=5)
-    assert ru("hall-next-round") in list_all_labels(cluster, BEN)
+    assert NextRoundInHall.TAG in str(cluster.messages(BEN))
 
     await as_organiser(cluster, lambda request: ballots.add_next_round(request, counted))
     await advance_time(cluster, seconds=5)
-    assert ru("hall-next-round") not in list_all_labels(cluster, BEN)
+    assert NextRoundInHall.TAG not in str(cluster.messages(BEN))
 
 
 async def test_a_ballot_without_voters_cannot_be_put_to_the_vote(cluster):
