@@ -326,8 +326,8 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     follow_edit(request, meeting, old, has_end=bool(answers[keys.END]))
     _save_agenda(request, meeting, answers[AGENDA])
     _save_guests(request, meeting, forms.read_guests(answers[forms.GUESTS]), old=old)
-    if old and old.officer_ids != meeting.officer_ids:
-        redraw_business(request, meeting.id)  # its buttons are for those who run it
+    if old:
+        redraw_business(request, meeting.id)  # its buttons depend on its time and its officers
     if meeting.called_at is None:
         meetings.close_meeting(request, meeting)
         if old and old.starts_at != meeting.starts_at:

@@ -507,6 +507,20 @@ async def test_the_chairs_notice_of_a_counted_ballot_follows_its_next_round(clus
     assert NextRoundInHall.TAG not in str(cluster.messages(BEN))
 
 
+async def test_a_prepared_ballot_cannot_be_sent_once_its_meeting_is_put_off(cluster):
+    meeting = await assembly.add_meeting(cluster, chair_id=await person_id(cluster, BEN))
+    ballot = await assembly.add_ballot(cluster, meeting, is_open=False)
+    await press(cluster, BEN, ShowHands(ballot.id))
+    await advance_time(cluster, seconds=5)
+    assert ru("hall-vote") in list_all_labels(cluster, BEN)
+
+    start = (meeting.starts_at + timedelta(hours=3)).astimezone(cluster.app.context.zone)
+    answers = {keys.START: start.isoformat(), keys.END: ""}
+    await as_organiser(cluster, lambda request: editing.edit_record(request, meeting, answers))
+    await advance_time(cluster, seconds=5)
+    assert ru("hall-vote") not in list_all_labels(cluster, BEN)
+
+
 async def test_a_ballot_without_voters_cannot_be_put_to_the_vote(cluster):
     meeting = await assembly.add_meeting(cluster, "О смете")
     ballot = await assembly.add_ballot(cluster, meeting, is_open=False, left_out_ids=(1, 2, 3))
