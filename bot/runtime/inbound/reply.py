@@ -110,7 +110,7 @@ def choose_kind(request: Request, response: Screen) -> ReplyKind:
 def describe_card(
     request: Request, event: InboundEvent, response: Screen, reply: Reply
 ) -> NewCard | None:
-    """Return `Reply.card`: None unless the reply is live, or shows a record."""
+    """Return `Reply.card`: None unless the reply is live, or shows a record or tasks."""
     rendered = reply.rendered
     page = response.live or response.source
     if page is None or request.actor.person_id is None:
@@ -121,7 +121,9 @@ def describe_card(
     if subject == NO_SUBJECT:
         subject = _find_answered_subject(request, rendered)
     is_plain = not (reply.file or response.kind.is_permanent)
-    shows_record = is_plain and subject != NO_SUBJECT
+    shows_record = is_plain and (
+        subject != NO_SUBJECT or _offers_tasks(request, response, rendered)
+    )
     if not (shows_record or rendered.live or response.has_marks):
         return None
     is_permanent = reply.is_permanent_after(event)
@@ -139,6 +141,14 @@ def describe_card(
         has_marks=response.has_marks,
         first_item=reply.first_item,
     )
+
+
+def _offers_tasks(request: Request, response: Screen, rendered: RenderedScreen) -> bool:
+    """Return whether it lists an organiser's tasks with a button that does one at once."""
+    if not (response.task_count and request.actor.is_organiser):
+        return False
+    callbacks = (request.app.renderer.codec.find(each.data) for each in chain(*rendered.buttons))
+    return any(request.app.routes[type(callback)].acts for callback in filter(None, callbacks))
 
 
 def _find_answered_subject(request: Request, rendered: RenderedScreen) -> Subject:

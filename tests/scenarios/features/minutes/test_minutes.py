@@ -610,6 +610,23 @@ async def test_absentee_vote_that_decided_nothing_needs_no_minutes(world: World,
     assert (await steps.load_ballot(world, ballot.id)).final_at is None
 
 
+async def test_a_colleagues_list_of_tasks_loses_the_vote_that_was_closed(world: World):
+    await samples.add_members(world)
+    vote = await steps.add_meeting(world, is_remote=True)
+    await steps.add_ballot(world, vote)
+    await samples.close(world, vote)
+    await world.settle()
+    close = ru("task-minutes-close-button")
+    await world.says(users.SECOND_ORGANISER, "/desk")
+    assert close in world.labels(users.SECOND_ORGANISER)
+
+    await world.says(ORGANISER, "/desk")
+    await world.presses(ORGANISER, close, close)
+    world.clock.tick(seconds=5)
+    await world.settle()
+    assert CloseWithoutMinutes.TAG not in str(world.messages(users.SECOND_ORGANISER))
+
+
 async def test_rejected_motion_is_not_closed_without_minutes(world: World):
     await samples.add_members(world)
     vote = await steps.add_meeting(world, is_remote=True)
