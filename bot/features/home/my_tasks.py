@@ -11,6 +11,7 @@ from bot.features.home import callbacks
 from bot.features.home.views import menu_button
 from bot.framework.callbacks import Callback
 from bot.framework.dates import by_deadline, local_day, short_day, until_time, was_due
+from bot.framework.email_links import NO_SUBJECT
 from bot.framework.feature import PRIORITY_AT_RISK, Task, TaskProvider
 from bot.framework.forms.engine import Draft, Form
 from bot.framework.forms.services import list_resumable_drafts
@@ -168,3 +169,9 @@ def list_draft_tasks(request: Request) -> list[Task]:
     forms = request.app.forms
     drafts = [draft for draft in list_resumable_drafts(request) if draft.has_changes]
     return [draft_task(forms[draft.form].form, draft) for draft in drafts]
+
+
+def redraw_staff_tasks(context: Context) -> None:
+    """Have the organisers' lists of tasks redrawn, since one of them may have done a task."""
+    organiser_ids = context.store.organisers.list_ids()
+    context.store.cards.mark_stale_for_people(NO_SUBJECT, organiser_ids, context.now)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.features.assembly.models import Meeting, MeetingStage, filter_open
-from bot.framework.email_links import NO_SUBJECT
+from bot.features.home.my_tasks import redraw_staff_tasks
 from bot.framework.records.models import Record, Subject
 from bot.framework.request import Context
 
@@ -38,8 +38,7 @@ def redraw_open_ballots(context: Context, meeting: Meeting) -> None:
 
 def redraw_minutes(context: Context, meeting_id: int) -> None:
     """Redraw a meeting's minutes, the requests to sign them, and the organisers' tasks."""
-    organiser_ids = context.store.organisers.list_ids()
-    context.store.cards.mark_stale_for_people(NO_SUBJECT, organiser_ids, context.now)
+    redraw_staff_tasks(context)
     subject = Subject("minutes", meeting_id)
     context.redraw_cards(subject, only_pages=True)
     edition = context.store.minutes.find_latest(meeting_id)

@@ -7,7 +7,7 @@ it is refused, and staff get a task: to pass the address, to leave it, or to say
 from __future__ import annotations
 
 from bot.features.home.handlers import show_tasks
-from bot.features.home.my_tasks import staff_only
+from bot.features.home.my_tasks import redraw_staff_tasks, staff_only
 from bot.features.home.views import person_name
 from bot.features.people import callbacks
 from bot.features.people.accounts import services
@@ -49,6 +49,11 @@ def _get_claim(request: Request, person: Person) -> AddressClaim:
     raise Refusal("button-expired")
 
 
+def _show_decided(request: Request, receipt_key: str, claim: AddressClaim) -> Screen:
+    redraw_staff_tasks(request)
+    return show_tasks(request).prepend(_describe(receipt_key, claim))
+
+
 def warn_of_passing(request: Request, person: Person) -> Confirmation:
     claim = _get_claim(request, person)
     if refusal := passing.find_refusal(request, claim.email):
@@ -70,7 +75,7 @@ def pass_address(request: Request, person: Person) -> Screen:
     request.audit("address added", person=person.ref, channel=EMAIL)
     members_have_changed(request)
     losses.tell(request, person, Heading(_describe("claim-passed-notice", claim)))
-    return show_tasks(request).prepend(_describe("claim-passed", claim))
+    return _show_decided(request, "claim-passed", claim)
 
 
 @routes.button(callbacks.LeaveAddress, refresh=show_tasks)
@@ -79,7 +84,7 @@ def leave_address(request: Request, person: Person) -> Screen:
     request.store.successions.drop_claim(person.id)
     request.audit("address left", person=person.ref)
     losses.tell(request, person, Heading(_describe("claim-left-notice", claim)))
-    return show_tasks(request).prepend(_describe("claim-left", claim))
+    return _show_decided(request, "claim-left", claim)
 
 
 def warn_of_joining(request: Request, person: Person) -> Confirmation:
@@ -96,7 +101,7 @@ def allow_joining(request: Request, person: Person) -> Screen:
     request.audit("succession withdrawn", person=person.ref)
     confirm = Button(Text("account-confirm-email"), callbacks.AddEmail())
     losses.tell(request, person, Heading(_describe("claim-same-notice", claim)), buttons=[confirm])
-    return show_tasks(request).prepend(_describe("claim-same", claim))
+    return _show_decided(request, "claim-same", claim)
 
 
 FEATURE = routes.feature(hooks=Feature(tasks=(list_tasks,)))

@@ -10,6 +10,7 @@ from pydantic import SecretStr
 
 from bot.features.people import callbacks
 from bot.features.people.accounts.rules import find_code
+from bot.features.people.callbacks import PassAddress
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.features.people.staff.services import appoint
@@ -30,6 +31,7 @@ from tests.support.steps.emails import (
 )
 from tests.support.steps.incoming_email import deliver
 from tests.support.steps.invitations import extract_invitation_code
+from tests.support.steps.live_cards import advance_time
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.people import (
     add_colleague,
@@ -429,6 +431,15 @@ async def test_staff_can_leave_him_the_address(refused: EmailWorld) -> None:
     await decide(refused, "claim-leave")
     assert refused.find_messages(HANNA, "claim-left-notice", email=OFFICE)
     assert IGORS_NAME in await (await sign_in(refused)).opens("/account")
+
+
+async def test_a_colleagues_list_loses_the_task_once_it_is_decided(refused: EmailWorld) -> None:
+    await refused.says(SECOND_ORGANISER, "/tasks")
+    await advance_time(refused, seconds=5)
+    assert PassAddress.TAG in str(refused.messages(SECOND_ORGANISER))
+    await decide(refused, "claim-leave")
+    await advance_time(refused, seconds=5)
+    assert PassAddress.TAG not in str(refused.messages(SECOND_ORGANISER))
 
 
 async def test_the_same_person_joins_after_all(refused: EmailWorld) -> None:
