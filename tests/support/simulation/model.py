@@ -98,6 +98,10 @@ class Resolution:
     """Who was there for it; None if it was typed before anybody was marked, and counts all."""
     added: set[int] = field(default_factory=set)
     """Those who were marked after the meeting. A quorum that hangs on them must be confirmed."""
+    is_draft: bool = False
+    """Whether it was typed before the meeting. Nobody in the simulation takes its item up."""
+    left: set[int] = field(default_factory=set)
+    """The leavers, whom a draft does not count while it has no `hall`."""
     is_corrected: bool = False
     """Whether staff have corrected its hall."""
     roll: dict[int, bool] = field(default_factory=dict)
@@ -245,7 +249,15 @@ class Meeting:
 
     def list_hall(self, resolution: Resolution) -> set[int]:
         came = self.list_roll(resolution) & self.came
-        return came if resolution.hall is None else came & (resolution.hall | resolution.added)
+        if resolution.hall is None:
+            return came - resolution.left
+        return came & (resolution.hall | resolution.added)
+
+    def follow_leavers(self) -> None:
+        """A draft may have been decided after anybody who left during the meeting."""
+        for resolution in self.resolutions:
+            if resolution.is_draft and not self.is_over:
+                resolution.left = set(self.left)
 
     def list_ticked(self, resolution: Resolution) -> set[int]:
         """Without a quorum, the marks that were added afterwards still await the answer."""
@@ -751,6 +763,7 @@ class Model:
             meeting.began_at = None
         if not is_held:
             meeting.came, meeting.left = set(), set()
+            meeting.follow_leavers()
             meeting.roll = meeting.quorum = None
             for resolution in meeting.resolutions:
                 resolution.voters = resolution.hall = None
@@ -854,7 +867,9 @@ class Model:
             self._add_afterwards(meeting, arrived - meeting.came)
         meeting.marked_at |= dict.fromkeys(arrived, meeting.business_count)
         meeting.came |= arrived
-        meeting.left -= arrived
+        if meeting.left & arrived:
+            meeting.left -= arrived
+            meeting.follow_leavers()
         for ballot in meeting.list_ballots("open"):
             ballot.present |= arrived & ballot.roll.keys()
 
@@ -895,6 +910,7 @@ class Model:
             return self._remove_attendance(meeting, organisation)
         elif organisation not in meeting.left:
             meeting.left.add(organisation)
+            meeting.follow_leavers()
             meeting.marked_at[organisation] = meeting.business_count
             for ballot in meeting.list_ballots("open"):
                 if ballot.procedure != "paper":
@@ -916,6 +932,7 @@ class Model:
         for ballot in missed:
             ballot.present.add(organisation)
         for resolution in resolutions:
+            resolution.left = resolution.left - {organisation}
             if resolution.hall is not None:
                 resolution.hall = resolution.hall | {organisation}
                 resolution.added = resolution.added - {organisation}
@@ -959,10 +976,11 @@ class Model:
             _leave_out(ballot, organisation)
         meeting.came.discard(organisation)
         meeting.left.discard(organisation)
+        meeting.follow_leavers()
         for resolution in following:
             resolution.added = resolution.added - {organisation}
-            if not meeting.came:
-                resolution.hall = None
+            if not meeting.came and resolution.hall is not None:
+                resolution.hall, resolution.left, resolution.is_draft = None, set(), False
             elif resolution.hall is not None:
                 resolution.hall = resolution.hall - {organisation}
         return True
@@ -1222,6 +1240,7 @@ class Model:
         if not self.runs(user, meeting):
             return False
         self._fix_roll(meeting)
+        resolution.is_draft = not self.has_begun(meeting)
         if meeting.roll is not None:
             resolution.voters = set(self.list_voters(meeting.roll, ()))
             resolution.roll = meeting.roll
@@ -1251,11 +1270,11 @@ class Model:
 
     def say_decided_before(self, user: int, meeting: Meeting, resolution: Resolution) -> bool:
         """It can be said only of one that lacks a quorum because of who was away or joined."""
-        if not (resolution.roll and self.runs(user, meeting)) or meeting.has_quorum(resolution):
+        if not self.runs(user, meeting) or meeting.has_quorum(resolution):
             return False
         for roll in reversed(meeting.earlier_rolls):
             voters = set(self.list_voters(roll, ()))
-            if not voters <= set(self.list_voters(resolution.roll, ())):
+            if not voters <= meeting.list_roll(resolution):
                 continue
             for hall in _list_fuller_halls(meeting, resolution):
                 if meeting.has_quorum(replace(resolution, voters=voters, hall=hall, added=set())):
