@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
+from bot.features.assembly.models import Moment
 from bot.features.decisions.typed import list_typed, match_resolutions
 from bot.features.minutes.models import FORMAT, Content, MinutedItem, Resolution
 from bot.features.minutes.wording import is_resolution
@@ -31,14 +32,31 @@ def add_resolutions(
     for section in content.sections:
         earlier = earlier_sections.get(section.item.id, MinutedItem(section.item))
         lines = list_typed(section.item)
-        # Only a line that had a quorum in the last edition can be one of its clauses. A line
-        # that has gained its quorum since then is a new resolution, not a rewording of another.
-        clauses = match_resolutions(earlier.typed_texts, last_edition.filter_quorate(lines))
+        clauses = match_resolutions(
+            earlier.typed_texts, _filter_printed(lines, last_edition, earlier)
+        )
         away = [content.list_away_ids(moment) for _text, moment in lines]
         typed = _list_typed(content.filter_quorate(lines), clauses, away, earlier, final_texts)
         resolutions = _add_voted(content, section, earlier, typed)
         sections.append(_number_new(section, resolutions, earlier))
     return replace(content, sections=tuple(sections))
+
+
+def _filter_printed(
+    lines: Sequence[tuple[str, Moment]], last_edition: Content, earlier: MinutedItem
+) -> dict[int, str]:
+    """Return, by their places, the lines that may be clauses of the last edition.
+
+    A line that has gained its quorum since then is a new resolution, not a rewording of another.
+    One with a clause's very words is that clause, even if its hall has been corrected.
+    """
+    quorate = last_edition.filter_quorate(lines)
+    unmatched = set(earlier.typed_texts.values()) - set(quorate.values())
+    return {
+        place: text
+        for place, (text, _moment) in enumerate(lines)
+        if place in quorate or text in unmatched
+    }
 
 
 def get_inquorate_notes(

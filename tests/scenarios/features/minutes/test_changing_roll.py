@@ -188,6 +188,20 @@ async def test_resolution_that_gains_its_quorum_is_no_correction_of_another(clus
     assert decisions == [PLAN, FEE]
 
 
+async def test_resolution_keeps_its_number_when_its_hall_is_corrected(cluster: World):
+    meeting = await begin(cluster, 1, 2, 3)
+    await issue_minutes(cluster, meeting)
+    await steps.check_in(cluster, meeting, [4])
+    [item] = await list_items(cluster, meeting)
+    await press(cluster, ORGANISER, callbacks.ShowTypedHall(item.id, 0))
+    await cluster.presses(ORGANISER, name_of(1))
+
+    minutes, decisions = await sign(cluster, meeting)
+
+    assert decisions == [FEE]
+    assert f"1.1.\t{FEE}." in minutes
+
+
 async def test_old_list_drops_a_newcomer_who_no_longer_counts(cluster: World):
     meeting = await begin(cluster, 1, 2, 3)
     await add_voters(cluster, 6, 7)
