@@ -83,7 +83,7 @@ def list_missing_ids(context: Context, meeting: Meeting) -> set[int]:
         came_ids = {seat.organisation_id for seat in turnout.list_came(moment)}
         missing_ids |= came_ids - moment.select_hall(came_ids)
         if not turnout.has_quorum(moment):
-            missing_ids |= moment.added_ids
+            missing_ids |= moment.added_ids & came_ids
     return missing_ids
 
 

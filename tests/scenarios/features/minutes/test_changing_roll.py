@@ -9,6 +9,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting, Verdict
+from bot.features.assembly.operations.halls import list_missing_ids
 from bot.features.bodies import services as bodies
 from bot.features.meetings.agenda.callbacks import FinishMeeting
 from bot.features.meetings.attendance.callbacks import TickAttendance
@@ -200,6 +201,16 @@ async def test_resolution_keeps_its_number_when_its_hall_is_corrected(cluster: W
 
     assert decisions == [FEE]
     assert f"1.1.\t{FEE}." in minutes
+
+
+async def test_observer_who_is_marked_afterwards_is_no_latecomer(cluster: World):
+    await change_status(cluster, name_of(5), OrganisationStatus.OBSERVES)
+    meeting = await begin(cluster, 1)
+    await issue_minutes(cluster, meeting)
+    await steps.check_in(cluster, meeting, [3, 5])
+
+    late_ids = await as_organiser(cluster, lambda request: list_missing_ids(request, meeting))
+    assert late_ids == {3}
 
 
 async def test_old_list_drops_a_newcomer_who_no_longer_counts(cluster: World):
