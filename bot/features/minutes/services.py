@@ -231,8 +231,9 @@ def _build_reminder(context: Context, edition: Edition, person_id: int) -> Scree
     reminder = messages.reminder(edition, content)
     reminder = reminder.append(fold_assignments(content), *describe_attendance(content))
     language = Language(context.store.people.get(person_id).language)
+    may_sign = signers.may_sign(context, person_id, edition, content)
     buttons = messages.notice_buttons(
-        edition, content, language=language, is_asked=True, may_dissent=False
+        edition, content, language=language, is_asked=may_sign, may_dissent=False
     )
     return reminder.append_buttons(*buttons)
 

@@ -579,14 +579,16 @@ async def test_request_to_sign_loses_its_button_when_the_signer_is_removed(world
     )
     signer = VOTER_BASE + number
     assert ru("minutes-sign") in world.labels(signer)
+    await advance_time(world, days=7)
+    assert list_all_labels(world, signer).count(ru("minutes-sign")) == 2  # with the reminder
 
     if stays_a_member:
         await add_representative(world, 8, signer)
     await press_forged(world, ORGANISER, RemoveRecord(listing_id, "listing"))
     await world.presses(ORGANISER, "Удалить")
     await advance_time(world, seconds=5)
-    [request] = [each for each in world.messages(signer) if "5 из 8" in each["text"]]
-    assert ru("minutes-sign") not in str(request)
+    assert any("5 из 8" in each["text"] for each in world.messages(signer))
+    assert ru("minutes-sign") not in list_all_labels(world, signer)
 
 
 async def test_request_to_sign_follows_a_power_of_attorney_that_no_form_has_edited(world):
