@@ -69,7 +69,7 @@ async def test_somebody_listed_by_staff_after_the_opening_cannot_replace_an_own_
     await assembly.cast_vote(cluster, ballot, 501, AGAINST)
     await add_representative(cluster, 1, 777)
 
-    with pytest.raises(Refusal, match="ballot-pressed-vote-changed-by"):
+    with pytest.raises(Refusal, match="ballot-listed-too-late"):
         await assembly.cast_vote(cluster, ballot, 777, FOR)
 
 

@@ -55,8 +55,13 @@ async def list_recall_ids(world: World) -> set[int]:
 async def create_and_send(client: Client, record_type: RecordType) -> int:
     """Create a record with every field filled in and, if it is scheduled, wait for its time."""
     record_id = await client.create(record_type, is_full=True)
-    if await read_audience(client, record_type, record_id) == Audience():
+    if await read_audience(client, record_type, record_id) != Audience():
+        return record_id
+    if record_type.messages.notice:
         await pass_time(client.world, days=samples.FIRST_SAMPLE_PASSED_AFTER.days)
+    else:
+        client.world.clock.current_time += samples.FIRST_SAMPLE_PASSED_AFTER
+        await client.world.settle()
     return record_id
 
 
