@@ -292,19 +292,23 @@ async def test_one_press_saves_a_generated_file(open_page: OpenPage) -> None:
     await expect(page.locator("body")).not_to_have_attribute("aria-busy", "true")
 
 
+@pytest.mark.parametrize(
+    ("word_count", "place_of_refusal"),
+    [(10_000, "#inbox_text-notes"), (40_000, "main [role=alert]")],
+    ids=["too long for the form", "too large for a request"],
+)
 async def test_refused_text_stays_in_its_field(
-    browser: Browser, cluster: World, site_url: str
+    browser: Browser, cluster: World, site_url: str, word_count: int, place_of_refusal: str
 ) -> None:
     async with await browser.new_context(locale="ru-RU") as context:
         context.set_default_timeout(HANG_TIMEOUT_MS)
         await context.add_cookies([await create_session_cookie(cluster, INVITEE, site_url)])
-        page, text = await context.new_page(), "слово " * 10_000
+        page, text = await context.new_page(), " ".join(["слово"] * word_count)
         await page.goto(f"{site_url}/c/help")
         await button(page, ru("inbox-write")).first.click()
         await page.locator("#inbox_text").fill(text)
         await page.locator("#inbox_text").press("Control+Enter")
-        await expect(page.locator("main [role=alert]")).to_be_visible()
-        await expect(page.locator("#inbox_text-field")).to_contain_text("Сократите")
+        await expect(page.locator(place_of_refusal)).to_contain_text("Сократите")
         await expect(page.locator("#inbox_text")).to_have_value(text)
 
 
