@@ -107,3 +107,25 @@ async def test_second_click_does_not_mark_the_next_organisation(
 
     await click_again(votes_for.nth(1))
     assert await world.rows("SELECT COUNT(*) FROM votes") == [(1,)]
+
+
+async def test_marks_pressed_while_one_is_being_saved_are_saved_too(
+    world: World, context: BrowserContext, site_url: str
+) -> None:
+    meeting = await steps.add_meeting(world, "О плане")
+    await steps.check_in(world, meeting)
+    ballot = await steps.add_ballot(world, meeting)
+    for path, selector, is_set in (
+        ("hands", ".segments > :first-child", "true"),
+        ("hall", ".options.multiple .option", "false"),
+    ):
+        if path == "hall":
+            ballot = await steps.add_ballot(world, meeting, "Утвердить смету")
+        page = await open_as(world, context, site_url, ORGANISER, f"/ballots/{ballot.id}/{path}")
+        marks = page.locator(selector)
+
+        # One script presses them all, the first twice, before any answer can arrive.
+        await marks.evaluate_all("(all) => [all[0], ...all].forEach((mark) => mark.click())")
+
+        await expect(page.locator(f"{selector}[aria-pressed={is_set}]")).to_have_count(3)
+    assert await world.rows("SELECT COUNT(*) FROM votes") == [(3,)]

@@ -12,6 +12,7 @@ let navigationCount = 0;
 let refreshedVersion = ""; // the ETag of the last refresh; the server does not build that page again
 let typedAhead = null; // `{ text }`: the keys pressed while a cell is being saved or opened; null at other times
 let firstClicked = null; // the identity of the control on which the latest series of clicks began
+let marksAhead = []; // the mark in a list that is being saved, then those pressed meanwhile; see `identifyMark`
 
 // The answer is a page, a file, or a page that asks the browser to save a file as well.
 async function fetchPage(url, options) {
@@ -288,6 +289,23 @@ function identifyControl(control) {
   return [document.title, groupName, group.children.length, [...group.children].indexOf(control)].join("\n");
 }
 
+// A mark is a tick in a list or a row's choice. It is known by its name or place, and by whether it was set when pressed.
+const MARKS = ".options.multiple .option, .segments > *";
+function identifyMark(control) {
+  const name = control.matches(".option") ? document.title + control.textContent : identifyControl(control);
+  return `${name}\n${control.getAttribute("aria-pressed")}`;
+}
+
+// Save a mark, then press the next one that waits, if the new page still has it as it was.
+async function saveMark(url, options, button) {
+  if (!marksAhead.length) marksAhead = [identifyMark(button)];
+  await navigate(url, options, button);
+  marksAhead.shift();
+  const next = [...document.querySelectorAll(MARKS)].find((mark) => identifyMark(mark) === marksAhead[0]);
+  if (next && !isBusy()) next.click();
+  else marksAhead = [];
+}
+
 // The second click of a double click must not press another control that has appeared under the pointer.
 document.addEventListener("click", (event) => {
   const control = event.target.labels?.[0] ?? event.target.closest("a, button, summary, label");
@@ -304,13 +322,17 @@ document.addEventListener("submit", (event) => {
   if (url.endsWith("/leave")) sessionStorage.clear();
   if (/\/(login|leave)/.test(url)) return;
   event.preventDefault();
-  if (isBusy()) return;
+  const isMark = button?.matches(MARKS);
+  if (isBusy()) {
+    if (isMark && marksAhead.length && !marksAhead.includes(identifyMark(button))) marksAhead.push(identifyMark(button));
+    return;
+  }
   // A half-filled date would be posted as empty.
   if ([...form.elements].some((field) => field.offsetParent && field.validity.badInput && !field.reportValidity())) return;
   const body = new FormData(form, button);
   // The server limits the number of fields, so a picker's ticks go as one.
   for (const { name } of form.querySelectorAll(".picks label:first-child [type=checkbox]")) body.set(name, body.getAll(name).join(" "));
-  if (form.method === "post") navigate(url, { method: "POST", body, form }, button);
+  if (form.method === "post") (isMark ? saveMark : navigate)(url, { method: "POST", body, form }, button);
   else navigate(searchUrl(form));
 });
 
