@@ -36,7 +36,7 @@ POSTGRES_CATALOGUE = """
 SELECT concat_ws(' ', table_name, rank() OVER (PARTITION BY table_name ORDER BY ordinal_position),
     column_name, data_type, collation_name, is_nullable, column_default)
 FROM information_schema.columns WHERE table_schema = current_schema()
-UNION SELECT conname || pg_get_constraintdef(oid) FROM pg_constraint
+UNION SELECT conname || replace(pg_get_constraintdef(oid), ' NOT VALID', '') FROM pg_constraint
 WHERE connamespace = to_regnamespace(current_schema())
 UNION SELECT indexdef FROM pg_indexes WHERE schemaname = current_schema()
 UNION SELECT viewname || definition FROM pg_views WHERE schemaname = current_schema()
@@ -68,7 +68,10 @@ def start(settings: Settings) -> None:
 
 
 def read_schema(settings: Settings) -> set[str]:
-    """Return every definition, without white space."""
+    """Return every definition, without white space.
+
+    The test of ids puts a reused PostgreSQL database's constraints back as NOT VALID.
+    """
     query = "SELECT COALESCE(sql, name) FROM sqlite_master"
     if settings.uses_postgres:
         query = POSTGRES_CATALOGUE
