@@ -20,6 +20,7 @@ from typing import TYPE_CHECKING, NoReturn
 import click
 
 from bot.config.errors import FatalError, SettingsError
+from bot.config.sqlite_version import check_sqlite_version
 from bot.lib.garbage import loading_code
 from bot.lib.platform_support import prepare_process
 from bot.lib.version import VERSION
@@ -157,6 +158,7 @@ def init(
     """
     from bot.cli.init import set_up_cluster
 
+    check_sqlite_version()
     return set_up_cluster(
         overrides=overrides,
         no_input=no_input,
@@ -208,6 +210,7 @@ def sandbox(
 
     if fresh and keep:
         raise click.UsageError("--fresh and --keep contradict each other")
+    check_sqlite_version()
     settings = read_settings()
     if language:
         settings = settings.model_copy(update={"default_language": language})
@@ -226,6 +229,10 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
         return 0
+    try:
+        check_sqlite_version()
+    except SettingsError as error:
+        return _print_problems([checks.database_problem(str(error))], as_json=as_json)
     settings = _existing_cluster_settings()
     for note in checks.list_advice(settings):
         click.echo(f"Note: {note}", err=True)
@@ -439,6 +446,7 @@ def _cluster_settings() -> Settings:
     from bot.config.postgres_driver import check_postgres_driver
     from bot.config.settings import read_settings
 
+    check_sqlite_version()
     settings = read_settings()
     check_postgres_driver(settings)
     return settings
