@@ -51,6 +51,7 @@ SERVICE_FIELDS = frozenset(
         "new_chat_photo",
         "new_chat_title",
         "paid_message_price_changed",
+        "paid_messages_waived",
         "pinned_message",
         "poll_option_added",
         "poll_option_deleted",
@@ -63,6 +64,7 @@ SERVICE_FIELDS = frozenset(
         "suggested_post_paid",
         "suggested_post_refunded",
         "supergroup_chat_created",
+        "ton_wallet_transfer",
         "unique_gift",
         "user_shared",
         "users_shared",
@@ -74,7 +76,7 @@ SERVICE_FIELDS = frozenset(
         "write_access_allowed",
     }
 )
-"""The fields of `Message` that report an event, which nobody wrote. Source: Bot API 10.3."""
+"""The fields of `Message` that report an event, which nobody wrote. Source: Bot API 10.5."""
 
 _CONTEXT_FIELDS = frozenset(
     {

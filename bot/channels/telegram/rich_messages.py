@@ -66,6 +66,8 @@ def _read_blocks(blocks: object, depth: int) -> list[str]:
 
 def _read_block(block: Json, depth: int) -> list[str]:
     """Read a block by the fields that it has, so that a new type needs no code."""
+    if block.get("type") == "expandable_blockquote" and block.get("blocks"):
+        block = block | {"text": None}  # it repeats the only paragraph (Bot API 10.5)
     text = _read_text(block, depth)
     if text and block.get("type") == "heading":
         text = f"<b>{text}</b>"

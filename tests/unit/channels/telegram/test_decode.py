@@ -176,7 +176,15 @@ def test_other_content_is_neither_a_text_nor_a_file(content: dict[str, Any]):
     assert isinstance(decoded_event(**content), OtherContent)
 
 
-@pytest.mark.parametrize("content", [{"new_chat_title": "Новое имя"}, {"forum_topic_closed": {}}])
+@pytest.mark.parametrize(
+    "content",
+    [
+        {"new_chat_title": "Новое имя"},
+        {"forum_topic_closed": {}},
+        {"paid_messages_waived": {}},
+        {"ton_wallet_transfer": {"amount": 1}},
+    ],
+)
 def test_service_message_is_ignored(content: dict[str, Any]):
     assert decode_test_message(**content) is None
 
