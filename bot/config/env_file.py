@@ -25,9 +25,6 @@ FREE_TEXT_SETTINGS = frozenset({"CLUSTER_NAME", "OPERATOR_NAME", "OPERATOR_ADDRE
 SUFFIXES_OF_SETTINGS_WITH_SPACES = ("_URL", "_KEY", "_DIR", "_FILE", "_FROM")
 """Passwords, paths and the sender's name. Here "a #b" may be a value, and "a # b" has a comment."""
 
-_REMOVED_NAMES = frozenset({"CLUSTERS_DIR", "WORKER_URL"})
-"""A `.env` that was copied from the example of 1.2 has them, empty. 1.3.0 ran with such a file."""
-
 _DOUBLE_QUOTED = re.compile(r'"((?:\\.|[^"\\])*)"', re.DOTALL)
 
 
@@ -118,7 +115,7 @@ def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str])
         raise SettingsError(
             f"{location}: is not a setting; allowed: NAME=value, or # and a comment"
         )
-    if name in allowed_names or (name in _REMOVED_NAMES and not binding.value):
+    if name in allowed_names:
         return
     suggestions = get_close_matches(name.upper(), allowed_names, n=1)
     if suggestions:

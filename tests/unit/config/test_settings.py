@@ -187,12 +187,10 @@ def test_misspelt_name_gets_a_suggestion_without_its_value():
     assert settings_error() == ".env, line 1: BOT_TOKKEN is not a setting; did you mean BOT_TOKEN?"
 
 
-def test_removed_settings_are_accepted_only_if_empty():
-    write_env("CLUSTERS_DIR=\nWORKER_URL=\nCOUNTRY=KZ\n")
-    assert read_settings().country == "KZ"
-
-    write_env("CLUSTERS_DIR=clusters\n")
-    assert ".env, line 1" in settings_error()
+@pytest.mark.parametrize("line", ["CLUSTERS_DIR=", "WORKER_URL=", "CLUSTERS_DIR=clusters"])
+def test_a_removed_setting_is_refused_like_any_unknown_name(line):
+    write_env(f"COUNTRY=KZ\n{line}\n")
+    assert ".env, line 2" in settings_error()
 
 
 def test_unknown_name_error_points_to_the_example_file():
