@@ -27,8 +27,14 @@ problem-backup-failed = A backup failed and is retried every hour. Remove the ca
 ## Channels and queues
 
 problem-telegram-down = Telegram cannot be used ({ $detail }). If that does not name the cause, check the network, PROXY_URL and BOT_TOKEN, and that no other program uses the token.
-problem-email-down = Email cannot be sent ({ $detail }). Check the host, port, user and password in MAIL_URL, and MAIL_FROM.
-problem-mailbox-down = Replies and bounces cannot be read ({ $detail }). Check the host, user and password in MAILBOX_URL, and the server’s certificate.
+problem-email-down = { $detail ->
+    [no-passwords] Email cannot be sent: the provider in MAIL_URL takes no passwords, as is the case with Microsoft 365. Give the bot a mailbox at another provider.
+   *[other] Email cannot be sent ({ $detail }). Check the host, port, user and password in MAIL_URL, and MAIL_FROM.
+}
+problem-mailbox-down = { $detail ->
+    [no-passwords] Replies and bounces cannot be read: the provider in MAILBOX_URL takes no passwords, as is the case with Microsoft 365. Give the bot a mailbox at another provider.
+   *[other] Replies and bounces cannot be read ({ $detail }). Check the host, user and password in MAILBOX_URL, and the server’s certificate.
+}
 problem-messages-late = Messages have been waiting for over { $minutes } minutes. Check that the bot is running and can reach Telegram and the mail server.
 problem-messages-failed = Messages were given up in the last 24 hours ({ $count }) although their addresses work. Search the log for “delivery” and send those lines to the developers.
 problem-downloads-late = Files that people sent in Telegram are not being downloaded ({ $count }). Check that the bot is running, and search the log for “file download failed”. A self-hosted server at TELEGRAM_API_URL needs a web server in front of it to serve the files, and its --local mode is not supported.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import imaplib
+import re
 import ssl
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable
@@ -25,10 +26,16 @@ MAX_EMAILS_PER_POLL = 50
 MAX_FETCH_ATTEMPTS = 3
 
 IMAP_ERRORS = (ImapToolsError, imaplib.IMAP4.error, OSError)
+_NO_PASSWORDS = re.compile(r"basic authentication is disabled|BasicAuthBlocked", re.IGNORECASE)
+"""The refusals of Microsoft 365."""
 
 
 class PostponedError(DatabaseUnavailableError):
     """An email cannot be saved now. It stays unread, and does not hold up the later ones."""
+
+
+class NoPasswordsError(imaplib.IMAP4.error):
+    """The server lets nobody sign in with a password."""
 
 
 class ImapClient:
@@ -106,14 +113,24 @@ class ImapClient:
         return client_class(host, port, timeout=IMAP_TIMEOUT_SECONDS, ssl_context=context)
 
     def _log_in(self) -> BaseMailBox:
+        name = unquote(self._url.username or "")
+        password = unquote(self._url.password or "")
         client = self._connect()
         try:
-            return client.login(
-                unquote(self._url.username or ""), unquote(self._url.password or "")
-            )
+            return _send_password(client, name, password)
         except BaseException:
             client.client.shutdown()
             raise
+
+
+def _send_password(client: BaseMailBox, name: str, password: str) -> BaseMailBox:
+    """Log in. LOGIN takes only ASCII, so a name such as bot@кластер.рф goes by AUTHENTICATE."""
+    capabilities = client.client.capabilities
+    if "LOGINDISABLED" in capabilities and "AUTH=PLAIN" not in capabilities:
+        raise NoPasswordsError
+    if (name + password).isascii():
+        return client.login(name, password)
+    return client.login_utf8(name, password)
 
 
 def _fetch_by_uid(client: BaseMailBox, uid: str) -> bytes:
@@ -130,4 +147,6 @@ def mailbox_problem(error: Exception) -> Problem:
     detail = type(error).__name__
     if isinstance(error, ssl.SSLCertVerificationError):
         detail = f"the certificate is not trusted: {error.verify_message}"
+    if isinstance(error, NoPasswordsError) or _NO_PASSWORDS.search(str(error)):
+        detail = "no-passwords"
     return Problem(Text.of("problem-mailbox-down", detail=detail))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import time
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, suppress
@@ -33,6 +34,12 @@ CHECK_INTERVAL = timedelta(minutes=1)
 _SERVICE_UNAVAILABLE_CODE = 421
 _MIN_PERMANENT_CODE = 500
 _MAX_RESPONSE_CHARS = 1000
+_NO_PASSWORDS = re.compile(
+    r"basic authentication is|SmtpClientAuthentication is disabled|no suitable authentication"
+    r"|5\.7\.139\b(?!.*credentials were incorrect)",
+    re.IGNORECASE,
+)
+"""The refusals of Microsoft 365, and aiosmtplib's error for a server that offers only OAuth."""
 
 log = structlog.get_logger("veche.smtp")
 
@@ -187,11 +194,14 @@ def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailu
     code = getattr(error, "code", 0)
     response = str(getattr(error, "message", ""))
     detail = f"{type(error).__name__} {code or ''}".strip()
+    is_about_email = isinstance(error, errors.SMTPRecipientRefused | errors.SMTPDataError)
+    if not is_about_email and _NO_PASSWORDS.search(response[:_MAX_RESPONSE_CHARS]):
+        return SendFailure(SendOutcome.UNAUTHORISED, detail=detail, reason="no-passwords")
     is_refused = isinstance(error, errors.SMTPAuthenticationError | errors.SMTPSenderRefused)
     if is_refused and code >= _MIN_PERMANENT_CODE:
         reason = "the mail server refuses our name, password or sender"
         return SendFailure(SendOutcome.UNAUTHORISED, detail=detail, reason=reason)
-    if isinstance(error, errors.SMTPRecipientRefused | errors.SMTPDataError):
+    if is_about_email:
         return SendFailure(
             _rejection_outcome(code, response[:_MAX_RESPONSE_CHARS]),
             detail=detail,
