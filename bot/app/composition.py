@@ -47,6 +47,7 @@ from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.address import EMAIL, TELEGRAM, Address
+from bot.lib.mailboxes import list_usual_spellings
 from bot.lib.threads import wait_for_first
 from bot.runtime.delivery.outbox import OutboxWorker
 from bot.runtime.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
@@ -355,7 +356,8 @@ def build_email_receiver(app: App, mailer: Mailer, now: Callable[[], datetime]) 
     channel = EmailChannel(
         mailer, app.database, app.context, dispatcher, app.link_tokens, accepts_replies=True
     )
-    names = split_sender(app.settings.mail_from)
+    name, address = split_sender(app.settings.mail_from)
+    names = (name, *list_usual_spellings(address))  # a mail program shows Punycode as Unicode
     return EmailReceiver(dispatcher, app.database, app.context, app.file_store, channel, now, names)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Coroutine, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from email.utils import parseaddr
 from urllib.parse import quote, unquote
@@ -14,6 +15,7 @@ from bot.app.admin import setup
 from bot.config.draft import SettingsDraft
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings, secret_field_names
+from bot.lib.mailboxes import with_ascii_domain
 
 REMOVE_ANSWER = "-"
 """The answer that removes a value, since an empty one keeps it."""
@@ -147,6 +149,8 @@ def _ask_for_smtp(draft: SettingsDraft) -> None:
     draft["mail_from"] = _prompt("Sender's address; empty for no email", draft["mail_from"])
     if draft["mail_from"]:
         _name, address = parseaddr(draft["mail_from"])
+        with suppress(UnicodeError):  # the check of the whole step explains it
+            address = with_ascii_domain(address)  # providers want a user's name in Punycode
         domain = address.rpartition("@")[2]
         url = draft["mail_url"] or f"smtps://{quote(address, safe='')}@smtp.{domain}"
         draft["mail_url"] = _ask_for_login("smtp", url, login_url=url)

@@ -21,6 +21,7 @@ from pydantic_settings import NoDecode
 
 from bot.lib import plugins
 from bot.lib.address import EMAIL, TELEGRAM, Address
+from bot.lib.mailboxes import with_ascii_domain
 
 RESERVED_PATHS = frozenset({"/healthz", "/readyz", "/metrics"})
 POSTGRES_SCHEMES = ("postgresql://", "postgres://")
@@ -155,7 +156,7 @@ def _validate_public_url(value: str) -> str:
         return value
     parts = _split_url(value)
     is_local = _is_local_http(parts)
-    if not parts.hostname or not (parts.scheme == "https" or is_local):
+    if not host_name(value) or not (parts.scheme == "https" or is_local):
         raise ValueError("this is not an https address")
     if parts.path.strip("/") or parts.query or parts.fragment:
         raise ValueError("the address must not have a path")
@@ -183,12 +184,18 @@ def _validate_mail_url(value: SecretStr, scheme: str, *, requires_user: bool = F
 
 
 def _validate_from_address(value: str) -> str:
+    """Return the sender in ASCII, as mail servers take it: a domain such as .рф in Punycode."""
     if not value:
         return value
     name, address = parseaddr(value)
     if not re.fullmatch(r"[^@\s<>]+@[^@\s<>]+", address):
         raise ValueError("this is not an email address")
-    return formataddr((name, address))
+    try:
+        return formataddr((name, with_ascii_domain(address)))
+    except UnicodeError:
+        raise ValueError(
+            "the name before @ must be in Latin letters, and a valid domain must follow it"
+        ) from None
 
 
 def host_name(url: str) -> str:

@@ -88,6 +88,12 @@ def rate_limit_key(email: str) -> str:
     return f"{bare_name(email)}@{domain}"
 
 
+def with_ascii_domain(email: str) -> str:
+    """Return the address with its domain in Punycode; raise UnicodeError if it is no domain."""
+    name, at, domain = email.rpartition("@")
+    return name + at + domain.encode("idna").decode()
+
+
 def _split(email: str) -> tuple[str, str]:
     """Return the name and the domain in lower case, with a Punycode domain in Unicode."""
     name, _, domain = email.strip().lower().rpartition("@")

@@ -35,20 +35,31 @@ def build_mime_message(
     message.set_raw("From", f"{encode_header(name)} <{mailbox}>".strip())
     message.set_raw("To", to)
     message["Date"] = format_datetime(sent_at)
-    message["Message-ID"] = _full_message_id(email.message_id or make_msgid(domain=domain), domain)
+    message_id = email.message_id or make_msgid(domain=domain)
+    message.set_raw("Message-ID", _full_message_id(message_id, domain))
     if email.is_auto_reply:
         message["Auto-Submitted"] = "auto-replied"
     else:
         message["Auto-Submitted"] = "auto-generated"
+    references = []
     if email.in_reply_to:
-        for header in ("In-Reply-To", "References"):
-            message.set_raw(header, _full_message_id(email.in_reply_to, domain))
+        parent_id = _full_message_id(email.in_reply_to, domain)
+        message.set_raw("In-Reply-To", parent_id)
+        references.append(parent_id)
+    if email.message_id:
+        # Some relays replace Message-ID. This copy of it comes back in bounces and in replies.
+        references.append(_full_message_id(email.message_id, f"ref.{domain}"))
+    if references:
+        message.set_raw("References", "\r\n ".join(references))
     if email.unsubscribe_url:
-        message.set_raw("List-Unsubscribe", f"<{email.unsubscribe_url}>")
+        message.set_raw("List-Unsubscribe", f"<{_with_ascii_host(email.unsubscribe_url)}>")
         message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
     message.set_content(email.text, cte="base64")
     if email.html:
         message.add_alternative(email.html, subtype="html", cte="base64")
+    calendars = [file for file in email.attachments if file.media_type.startswith("text/calendar")]
+    if len(calendars) == 1:  # an email can be only one meeting
+        _add_meeting(message, calendars[0])
     for file in email.attachments:
         _attach(message, file)
     return message
@@ -86,6 +97,21 @@ def _full_message_id(message_id: str, domain: str) -> str:
     if message_id.startswith("<"):
         return message_id
     return f"<{message_id}@{domain}>"
+
+
+def _with_ascii_host(url: str) -> str:
+    """Convert the host to Punycode, since a URL in a header can be neither encoded nor Unicode."""
+    return re.sub(r"(?<=://)[^/:]+", lambda host: host[0].encode("idna").decode(), url, count=1)
+
+
+def _add_meeting(message: EmailMessage, calendar: Attachment) -> None:
+    """Add the calendar as the last version of the body. Outlook takes no attachment for a meeting.
+
+    Source: RFC 6047, 2.4 and 4.2; MS-STANOICAL, 2.2.174.
+    """
+    message.add_alternative(calendar.content, maintype="text", subtype="calendar")
+    *_, part = message.iter_parts()
+    part.replace_header("Content-Type", calendar.media_type)
 
 
 def _attach(message: EmailMessage, file: Attachment) -> None:

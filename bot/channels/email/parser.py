@@ -313,10 +313,12 @@ def _find_verifying_server(message: Message, domain: str) -> str | None:
 def _find_returned_id(message: Message, content: bytes) -> str | None:
     """Return the local part of the id of our email that a bounce returns.
 
-    A Message-ID header is preferred, because the returned email may also refer to an earlier one.
+    The returned email may also refer to an earlier one. Its own id is in Message-ID or, if a relay
+    has replaced that, is the reference whose domain begins with "ref.".
     """
     text = "\n".join([content.decode("latin-1"), *map(body.decode_part, message.walk())])
     match = re.search(rf"(?i:message-id):\s*<?{_OUR_MESSAGE_ID}", text)
+    match = match or re.search(rf"{_OUR_MESSAGE_ID}ref\.", text)
     match = match or re.search(_OUR_MESSAGE_ID, text)
     return match[1] if match else None
 

@@ -7,6 +7,8 @@ from datetime import UTC, datetime
 
 import icalendar
 
+from bot.lib.mailboxes import with_ascii_domain
+
 CALENDAR_DOWNLOAD = "calendar"
 """The name in `RecordType.downloads` of a file that emails carry as an attachment."""
 CALENDAR_FILE_NAME = "meeting.ics"
@@ -83,7 +85,7 @@ def with_attendee(text: str, email: str) -> bytes:
 
 def _add_attendee(entry: icalendar.Component, email: str) -> None:
     """Add an attendee whom the calendar will not ask to reply: organisations do that in the bot."""
-    entry.add("attendee", f"mailto:{email}", {"RSVP": "FALSE"})
+    entry.add("attendee", f"mailto:{with_ascii_domain(email)}", {"RSVP": "FALSE"})
 
 
 def _plain_name(name: str) -> str:

@@ -80,12 +80,19 @@ async def test_meeting_invitation_links_materials_and_attaches_a_calendar_event(
     )
     assert event.get_param("method") == "REQUEST"
     assert f"ATTENDEE;RSVP=FALSE:mailto:{ANNA_EMAIL}" in event.get_content()
+    body, _attachment = invitation.iter_parts()
+    _text, _html, meeting = body.iter_parts()  # only here does Outlook take it for a meeting
+    assert body.get_content_type() == "multipart/alternative"
+    assert (meeting.get_content_type(), meeting.get_param("method")) == ("text/calendar", "REQUEST")
+    assert meeting.get_content_disposition() is None
+    assert meeting.get_content() == event.get_content()
     await cluster.presses(meetings.REPRESENTATIVES[meetings.CERAMICS], ru("rsvp-coming"))
     await meetings.cancel_meeting(cluster)
     cancelled = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert cancelled["In-Reply-To"] == invitation["Message-ID"]
     [event] = cancelled.iter_attachments()
     assert event.get_param("method") == "CANCEL"
+    assert cancelled.get_body(("calendar",)).get_param("method") == "CANCEL"
     assert f"ATTENDEE;RSVP=FALSE:mailto:{ANNA_EMAIL}" in event.get_content()
 
 

@@ -255,6 +255,22 @@ async def test_bounced_email_falls_back_to_telegram(cluster: EmailWorld, inbox: 
     assert await cluster.rows(unreachable_query) == [("email",)]
 
 
+async def test_a_bounce_counts_although_a_relay_has_replaced_the_message_id(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await set_up_audience(cluster)
+    await link_email(cluster, ANNA)
+    email = await announce_by_email(cluster)
+    await cluster.says(ANNA, "/menu")  # Telegram reaches her again
+    relayed_headers = f"<0100018f@relay.example>\nReferences: {email['References']}"
+    bounce = make_bounce(email).as_string().replace(email["Message-ID"], relayed_headers)
+    await inbox.deliver(bounce.encode())
+    await poll_inbox(cluster)
+    assert ANNOUNCEMENT_TEXT in cluster.screen(ANNA)
+    unreachable_query = "SELECT channel FROM identities WHERE unreachable_since > 0"
+    assert await cluster.rows(unreachable_query) == [("email",)]
+
+
 async def test_email_rejected_as_spam_falls_back_to_telegram(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:

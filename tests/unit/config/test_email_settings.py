@@ -20,6 +20,9 @@ EMAIL_ENV = {
         ({"MAIL_URL": "hunter2.example:465"}, "MAIL_URL: this is not the address of a mail server"),
         ({"MAIL_URL": "smtps://a:hunter2#7@mail.example"}, "# is written as %23"),
         ({"MAILBOX_URL": "imaps://hunter2.example"}, "imaps://user:password@host:993"),
+        ({"MAIL_FROM": "почта@кластер.рф"}, "MAIL_FROM: the name before @ must be in Latin"),
+        ({"MAIL_FROM": "bot@кластер..рф"}, "a valid domain must follow it"),
+        ({"PUBLIC_URL": "https://кластер..рф"}, "PUBLIC_URL: this is not an https address"),
         ({"PUBLIC_URL": ""}, "PUBLIC_URL: it is empty but required"),
         (
             {"MAIL_URL": "", "MAIL_FROM": "", "MAILBOX_URL": "imaps://a:b@c"},

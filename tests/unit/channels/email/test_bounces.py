@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime
+
 import pytest
 
+from bot.channels.email.mime import build_mime_message
 from bot.channels.email.parser import Bounce, parse_email
+from bot.channels.email.rendering import OutgoingEmail
 
 VERA = "vera@lad.example"
 GONE = "gone@lad.example"
@@ -101,3 +105,19 @@ def test_final_recipient_is_gone_unless_it_only_forwards(
         f"--b\nContent-Type: text/rfc822-headers\n\n{RETURNED}\n--b--\n"
     )
     assert list_gone(source) == gone
+
+
+def test_an_email_in_a_thread_is_recognised_after_a_relay_has_replaced_its_id() -> None:
+    earlier_id = f"6.{'b' * 20}"
+    own_id = f"7.{'a' * 20}"
+    email = OutgoingEmail("Meeting", "Moved", message_id=own_id, in_reply_to=earlier_id)
+    sent_at = datetime(2026, 3, 2, tzinfo=UTC)
+    sent = build_mime_message(email, sender="cluster@example.org", to=VERA, sent_at=sent_at)
+    sent.replace_header("Message-ID", "<0100018f@relay.example>")
+
+    report = f"{HEADERS}\n{VERA}: 550 5.1.1 user unknown\n\nReceived: by relay.example\n"
+    bounce = parse_email(report.encode() + bytes(sent))
+    assert bounce == Bounce(own_id, [VERA])
+
+    reply = f"From: {VERA}\nReferences: {sent['References']} {sent['Message-ID']}\n\nYes"
+    assert parse_email(reply.encode()).referenced_ids == [own_id, earlier_id]
