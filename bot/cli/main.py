@@ -229,10 +229,6 @@ def check(*, fail_points: bool, as_json: bool) -> int:
         points = [{"name": name, "where": where} for name, where in FAIL_POINTS.items()]
         _print_rows(points, as_json=as_json, template="{name}: {where}")
         return 0
-    try:
-        check_sqlite_version()
-    except SettingsError as error:
-        return _print_problems([checks.database_problem(str(error))], as_json=as_json)
     settings = _existing_cluster_settings()
     for note in checks.list_advice(settings):
         click.echo(f"Note: {note}", err=True)

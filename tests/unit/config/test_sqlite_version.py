@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import sqlite3
 
 import pytest
@@ -23,18 +22,13 @@ def old_sqlite(monkeypatch):
     monkeypatch.setenv("TELEGRAM_API_URL", "http://127.0.0.1:9")
 
 
-@pytest.mark.parametrize("command", ["run", "sandbox", "init --no-input --no-check", "backup"])
+@pytest.mark.parametrize(
+    "command", ["run", "check", "sandbox", "init --no-input --no-check", "backup"]
+)
 def test_a_command_names_the_cause_and_writes_nothing(tmp_path, command):
     with pytest.raises(SettingsError, match=CAUSE):
         CliRunner().invoke(main.veche, command, catch_exceptions=False)
     assert list(tmp_path.iterdir()) == []
-
-
-def test_check_lists_it_as_a_problem():
-    result = CliRunner().invoke(main.veche, "check --json", standalone_mode=False)
-    [problem] = json.loads(result.stdout)
-    assert CAUSE in problem["text"]
-    assert result.return_value == 1
 
 
 def test_the_oldest_supported_version_is_accepted(monkeypatch):
