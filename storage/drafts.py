@@ -98,11 +98,9 @@ class DraftRepository(Repository):
         """Return the encoded `TextInput.target` of the person's last chat screen, or ""."""
         return str(self._sql.value("find_text_target", person_id=person_id))
 
-    def find_text_target_time(self, person_id: int) -> datetime | None:
-        """Return when that screen was shown; None if there is none, or 1.4 showed it."""
-        return self._sql.find(
-            "find_text_target_time", lambda row: from_micros(row["asked_at"]), person_id=person_id
-        )
+    def find_text_target_time(self, person_id: int) -> datetime:
+        """Return when that screen was shown. There must be one."""
+        return from_micros(self._sql.value("find_text_target_time", person_id=person_id))
 
     def set_text_target(self, person_id: int, target: str | None, now: datetime) -> None:
         if target:

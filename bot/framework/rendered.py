@@ -345,7 +345,6 @@ def _mark_button(button: RenderedButton) -> RenderedButton:
 
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:
     """Load a block. A stored one may lack the fields that have a default."""
-    fields.pop("main_columns", None)  # messages that 1.2.0 stored have it, and are still read
     fields["rows"] = tuple(_load_row(row) for row in fields["rows"])
     fields["columns"] = tuple(fields["columns"])
     if fields["chart"] is not None:

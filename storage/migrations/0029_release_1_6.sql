@@ -239,3 +239,25 @@ UPDATE reports SET is_public = 1 WHERE EXISTS (
 -- asked_id stays NULL then, since both sides can still dispute it.
 ALTER TABLE links ADD COLUMN has_supplier_confirmed BIGINT NOT NULL DEFAULT 0 CHECK (has_supplier_confirmed IN (0, 1));
 ALTER TABLE links ADD COLUMN has_customer_confirmed BIGINT NOT NULL DEFAULT 0 CHECK (has_customer_confirmed IN (0, 1));
+
+-- =============================================================================
+-- What only the data of earlier releases needed
+-- =============================================================================
+
+-- A question whose time was not stored counts as asked long ago, so its answer is saved only through a review.
+UPDATE text_targets SET asked_at = 0 WHERE asked_at IS NULL;
+
+-- The blocks of the messages that were queued before 1.3 have a field of one digit that nothing reads.
+UPDATE outbox SET body =
+    replace(replace(replace(replace(replace(replace(replace(replace(replace(replace(body,
+        '"main_columns": 0, ', ''),
+        '"main_columns": 1, ', ''),
+        '"main_columns": 2, ', ''),
+        '"main_columns": 3, ', ''),
+        '"main_columns": 4, ', ''),
+        '"main_columns": 5, ', ''),
+        '"main_columns": 6, ', ''),
+        '"main_columns": 7, ', ''),
+        '"main_columns": 8, ', ''),
+        '"main_columns": 9, ', '')
+WHERE body LIKE '%"main_columns": %';

@@ -77,9 +77,9 @@ ORDER BY is_open DESC, changed_at DESC, form, subject;
 -- Return the encoded callback that receives the person's next chat text.
 SELECT COALESCE((SELECT callback_data FROM text_targets WHERE person_id = :person_id), '');
 
--- name: find_text_target_time^
+-- name: find_text_target_time$
 -- Find when the screen that receives the person's next chat text was shown.
-SELECT asked_at FROM text_targets WHERE person_id = :person_id AND asked_at IS NOT NULL;
+SELECT asked_at FROM text_targets WHERE person_id = :person_id;
 
 -- name: upsert_text_target!
 -- Record which callback receives the person's next chat text, because they were shown a screen that takes text.

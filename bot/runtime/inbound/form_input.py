@@ -52,17 +52,17 @@ class WrongKindError(Refusal):
     """The form cannot take this kind of message at its present step, but the inbox can."""
 
 
-def is_late(request: Request, asked_at: datetime | None) -> bool:
+def is_late(request: Request, asked_at: datetime) -> bool:
     """Return whether a chat message comes so long after a question that it may not answer it.
 
-    It is then saved only through a review (product rule 6). So is one whose question has no time.
+    It is then saved only through a review (product rule 6).
     """
-    return asked_at is None or request.now - asked_at > LATE_ANSWER_AGE
+    return request.now - asked_at > LATE_ANSWER_AGE
 
 
 def mark_if_late(request: Request, draft: Draft) -> Draft:
     """Return the stored draft as a message finds it: with `LATE_KEY` if the message `is_late`."""
-    if is_late(request, draft.changed_at):
+    if draft.changed_at and is_late(request, draft.changed_at):
         return replace(draft, answers={**draft.answers, engine.LATE_KEY: YES})
     return draft
 

@@ -6,12 +6,13 @@ If one of these tests fails, see docs/contributing/released-data.md.
 from __future__ import annotations
 
 import asyncio
+import json
 import re
 import sqlite3
 from collections import Counter, defaultdict
 from collections.abc import AsyncIterator
 from contextlib import closing
-from datetime import timedelta
+from datetime import datetime, timedelta
 from pathlib import Path
 
 import pytest
@@ -36,6 +37,7 @@ from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import PickOption, ResumeForm, SubmitForm
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
+from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Request
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo import cluster as demo
@@ -216,6 +218,20 @@ async def test_coming_meeting_is_answered_on_its_old_invitation_and_reminded_of(
     [reminder] = [text for text in about_it if "Ждём вас" in text]
     assert ru("rsvp-receipt-online") in reminder
     await assert_nothing_failed(world)
+
+
+async def test_every_stored_message_and_question_can_be_read(upgraded: World):
+    bodies = await upgraded.rows("SELECT DISTINCT body FROM outbox WHERE body <> ''")
+    assert any(RenderedScreen.from_json(body).blocks for (body,) in bodies)
+    for (body,) in bodies:
+        assert RenderedScreen.from_json(body).html == json.loads(body)["html"]
+
+    askers = await upgraded.rows("SELECT person_id FROM text_targets")
+
+    def list_times(store: Store) -> list[datetime]:
+        return [store.drafts.find_text_target_time(person_id) for (person_id,) in askers]
+
+    assert max(await upgraded.app.database.read(list_times)) < upgraded.clock.now()
 
 
 async def test_news_that_has_not_changed_keeps_its_words_when_it_is_redrawn(upgraded: World):
