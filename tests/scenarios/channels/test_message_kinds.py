@@ -40,6 +40,8 @@ OTHER_SERVICE_FIELDS = {
     "community_chat_added",
     "community_chat_joined",
     "community_chat_removed",
+    "paid_messages_waived",
+    "ton_wallet_transfer",
     "user_shared",
 }
 """The service messages that are too new or too old for python-telegram-bot."""
