@@ -10,6 +10,8 @@ from difflib import SequenceMatcher
 from itertools import accumulate
 from typing import NamedTuple
 
+import nh3
+
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text, utf16_length
 
 MAX_MESSAGE_ENTITIES = 100
@@ -23,10 +25,19 @@ _BIDI_CONTROLS = re.compile("[\u202a-\u202e\u2066-\u2069]")
 _MIN_SHARE_KEPT = 0.6
 """The share of its words that a text must keep to count as corrected and not as rewritten."""
 
-_ATTRIBUTE = re.compile(r"([a-zA-Z-]+)(?:=\"([^\"]*)\")?")
-_ALLOWED_TAGS = frozenset({"b", "i", "u", "s", "code", "pre", "blockquote"})
-_TAG_ALIASES = {"strong": "b", "em": "i", "ins": "u", "del": "s", "strike": "s"}
 _ALLOWED_URL_PREFIXES = ("http://", "https://", "tg://user?id=", "mailto:", "tel:")
+_TAG_ALIASES = {"strong": "b", "em": "i", "ins": "u", "del": "s", "strike": "s"}
+_TAG_OR_BRACKET = re.compile(f"{_TAG.pattern}|<")
+_LINK_WITHOUT_URL = re.compile(r"<a>(.*?)</a>", re.DOTALL)
+_BEFORE_CLEANING = {
+    '<span class="tg-spoiler">': "<tg-spoiler>",  # as python-telegram-bot writes a spoiler
+    "</span>": "</tg-spoiler>",
+    "<pre>\n": "<pre>\n\n",  # HTML ignores the first line break there, and Telegram does not
+}
+_AFTER_CLEANING = {
+    "&nbsp;": "\xa0",  # Telegram does not know this entity
+    '<blockquote expandable="">': "<blockquote expandable>",
+}
 
 
 @dataclass(frozen=True)
@@ -59,28 +70,46 @@ class RichText:
         return cls(fields.get("html", ""), fields.get("file", ""))
 
 
+def _prepare_tag(match: re.Match[str]) -> str:
+    """Give a tag its usual name. Escape a lone "<": HTML would hide the rest of "if a<b, then"."""
+    if match[0] == "<":
+        return "&lt;"
+    if name := _TAG_ALIASES.get(match[2]):
+        return f"<{match[1]}{name}>"
+    return match[0]
+
+
+def _filter_attribute(_tag: str, name: str, value: str) -> str | None:
+    """Return an allowed attribute's value as Telegram takes it, or None to drop the attribute."""
+    if name == "href":
+        return value if value.lower().startswith(_ALLOWED_URL_PREFIXES) else None
+    if name == "class":
+        return f"language-{value.removeprefix('language-')}"
+    return ""
+
+
+_CLEANER = nh3.Cleaner(
+    tags={"a", "b", "i", "u", "s", "code", "pre", "blockquote", "tg-spoiler"},
+    clean_content_tags=set(),
+    attributes={"a": {"href"}, "blockquote": {"expandable"}, "code": {"class"}, "*": set()},
+    attribute_filter=_filter_attribute,
+    url_schemes={"http", "https", "tg", "mailto", "tel"},
+    link_rel=None,
+)
+
+
 def sanitise_html(markup: str) -> str:
     """Return well-nested HTML with only the tags and link schemes allowed in Telegram messages.
 
     Other tags are removed but their text stays. Bidirectional control characters are dropped.
     Sanitising twice changes nothing.
     """
-    output: list[str] = []
-    open_tags: list[tuple[str, str]] = []  # (name as written, sanitised tag or "")
-    end = 0
-    for tag in _TAG.finditer(markup):
-        output.append(_escape_text(markup[end : tag.start()]))
-        end = tag.end()
-        is_closing = bool(tag[1])
-        name = tag[2].lower()
-        if not is_closing:
-            opening = _sanitise_opening_tag(name, attributes=tag[3])
-            open_tags.append((name, opening))
-            output.append(opening)
-        elif any(name == open_name for open_name, _ in open_tags):
-            output += _close_tags(open_tags, name)
-    output.append(_escape_text(markup[end:]))
-    return "".join([*output, *_close_tags(open_tags, "")])
+    for old, new in _BEFORE_CLEANING.items():
+        markup = markup.replace(old, new)
+    markup = _CLEANER.clean(_TAG_OR_BRACKET.sub(_prepare_tag, markup))
+    for old, new in _AFTER_CLEANING.items():
+        markup = markup.replace(old, new)
+    return _BIDI_CONTROLS.sub("", _LINK_WITHOUT_URL.sub(r"\1", markup))
 
 
 def strip_html(markup: str) -> str:
@@ -195,36 +224,3 @@ def fits_in_message(markup: str, max_length: int = MAX_MESSAGE_UTF16_UNITS) -> b
     """Return whether Telegram takes this HTML whole; `max_length` is in UTF-16 units."""
     entity_count = markup.count("</")
     return entity_count <= MAX_MESSAGE_ENTITIES and utf16_length(strip_html(markup)) <= max_length
-
-
-def _escape_text(text: str) -> str:
-    return html.escape(_BIDI_CONTROLS.sub("", html.unescape(text)), quote=False)
-
-
-def _close_tags(open_tags: list[tuple[str, str]], until: str) -> list[str]:
-    """Pop open tags up to and including `until` (all for "") and return their closing tags."""
-    output = []
-    while open_tags:
-        name, opening = open_tags.pop()
-        if opening:
-            sanitised_name = opening.strip("<>").partition(" ")[0]
-            output.append(f"</{sanitised_name}>")
-        if name == until:
-            break
-    return output
-
-
-def _sanitise_opening_tag(tag: str, attributes: str) -> str:
-    """Return the tag in Telegram's form, or "" if it is not allowed."""
-    values = {name.lower(): html.unescape(value) for name, value in _ATTRIBUTE.findall(attributes)}
-    tag = _TAG_ALIASES.get(tag, tag)
-    if tag == "a" and values.get("href", "").lower().startswith(_ALLOWED_URL_PREFIXES):
-        return f'<a href="{html.escape(values["href"])}">'
-    if tag == "tg-spoiler" or (tag == "span" and values.get("class") == "tg-spoiler"):
-        return "<tg-spoiler>"
-    if tag == "blockquote" and "expandable" in values:
-        return "<blockquote expandable>"
-    if tag == "code" and values.get("class"):
-        language = values["class"].removeprefix("language-")
-        return f'<code class="language-{html.escape(language)}">'
-    return f"<{tag}>" if tag in _ALLOWED_TAGS else ""

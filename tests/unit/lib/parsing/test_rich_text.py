@@ -34,6 +34,9 @@ PIECES = st.sampled_from(
         '<a href="https://example.org/?a=1&amp;b=2">ссылка</a>',
         '<pre><code class="language-python">print(1 &lt; 2)</code></pre>',
         "<tg-spoiler>тайна</tg-spoiler>",
+        "<pre>\n\nкод</pre> №\xa05 &amp;nbsp;",
+        '<a href="tg://user?id=5">Анна</a> <a href="https://кластер.рф/устав">устав</a>',
+        '<a href="https://example.org/&lt;pre&gt;&quot;">a</a> <a href="tel:+7913">b</a>',
         "<blockquote expandable>цитата</blockquote>",
     ],
 )
@@ -52,7 +55,10 @@ def test_supported_markup_is_preserved(markup: str):
         ('<b onclick="x">y</b>', "<b>y</b>"),
         ('<a href="javascript:alert(1)">y</a>', "y"),
         ("2 < 3 & <срок>", "2 &lt; 3 &amp; &lt;срок&gt;"),
-        ("<b>a<i>b</b>c</i>", "<b>a<i>b</i></b>c"),
+        ("<b>a<i>b</b>c</i>", "<b>a<i>b</i></b><i>c</i>"),
+        ("if a<b, write to <anna@lad.example>", "if a&lt;b, write to &lt;anna@lad.example&gt;"),
+        ('<a href="tg://resolve?domain=x">y</a> <a href="/me">z</a>', "y z"),
+        ("a&#x202e;b&nbsp;c", "ab\xa0c"),
         ("</b>a<b>c", "a<b>c</b>"),
     ],
 )
