@@ -1,11 +1,11 @@
-"""ZIP archives for people to unpack, and file names that any system accepts."""
+"""Writes ZIP archives with file names that any system accepts, and measures uploaded ones."""
 
 from __future__ import annotations
 
 import re
 from datetime import date
 from io import BytesIO
-from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
 
 MAX_STEM_CHARS = 100
 """The limit on a file's name without its extension.
@@ -44,6 +44,19 @@ def file_name(title: str, original_name: str, note: str = "") -> str:
     """Return a name that any system can unpack: the title, `note` and the original's extension."""
     _stem, extension = split_extension(original_name)
     return f"{shorten_name(title, MAX_STEM_CHARS)} {note}".rstrip() + extension
+
+
+def measure_unpacked_bytes(content: bytes) -> int:
+    """Return the size that a ZIP file declares for its members, to stop a ZIP bomb early.
+
+    Raises:
+        BadZipFile: If it is not a ZIP file, or its list of members cannot be read.
+    """
+    try:
+        with ZipFile(BytesIO(content)) as archive:
+            return sum(entry.file_size for entry in archive.infolist())
+    except (NotImplementedError, ValueError) as error:
+        raise BadZipFile(error) from error
 
 
 class ZipArchive:

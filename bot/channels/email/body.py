@@ -12,9 +12,10 @@ from html.parser import HTMLParser
 from itertools import count, repeat
 from typing import cast
 
+from bot.lib.charsets import decode_text
 from bot.lib.parsing.text import join_filled
-from bot.lib.vocabulary.email import CAPITAL_THEN_SMALL, SMALL_THEN_CAPITAL
 
+_LIKELY_CHARSETS = ("cp1251", "koi8_r", "cp1252")
 _HIDDEN_TAGS = frozenset({"style", "script", "title"})
 _STRUCK_TAGS = frozenset({"s", "del", "strike"})
 _BLOCK_TAG = re.compile(r"p|div|br|hr|li|d[dt]|tr|table|pre|blockquote|h\d")
@@ -139,7 +140,7 @@ def read_bytes(part: Message) -> bytes:
 
 
 def decode_part(part: Message) -> str:
-    """Return the content as text, in UTF-8 or a Russian charset if the declared one fails."""
+    """Return the content as text, in the likeliest charset if the declared one fails."""
     return _decode(read_bytes(part), part.get_content_charset()).replace("\r\n", "\n")
 
 
@@ -148,18 +149,7 @@ def _decode(content: bytes, charset: str | None) -> str:
         charset = None  # a program's default: no Western word has four accented letters in a row
     with suppress(LookupError, ValueError):
         return content.decode(charset or "utf-8")
-    utf8 = content.decode(errors="replace")
-    damaged_count = utf8.count("\ufffd")
-    non_ascii_count = len(re.findall(r"[^\0-\x7f]", utf8))
-    if damaged_count * 4 <= non_ascii_count:  # it is UTF-8, at most slightly damaged
-        return utf8
-    # KOI8-R read as Windows-1251 has its cases swapped: «Буду» ("I will come") becomes «вХДХ».
-    cp1251 = content.decode("cp1251", "replace")
-    swapped_count = len(re.findall(SMALL_THEN_CAPITAL, cp1251))
-    normal_count = len(re.findall(CAPITAL_THEN_SMALL, cp1251))
-    if swapped_count > normal_count:
-        return content.decode("koi8-r")
-    return cp1251
+    return decode_text(content, _LIKELY_CHARSETS)
 
 
 def html_to_text(markup: str) -> str:

@@ -6,8 +6,8 @@ CYRILLIC_UPPER = "А-ЯЁ"
 """The same in capitals."""
 CYRILLIC_BASIC_LOWER = "а-я"
 """The lower-case letters without ё, for text in which ё has become е or cannot occur."""
-CYRILLIC_BASIC_LETTERS = "А-я"
-"""The capitals and the lower-case letters, without Ё and ё."""
+SOUTH_SLAVIC_LETTERS = "ЂЃЅЈЉЊЋЌЏђѓѕјљњћќџ"
+"""The Cyrillic letters that only Serbian and Macedonian have."""
 
 YO_TO_YE = str.maketrans("ёЁ", "еЕ")
 """For `str.translate`. Most people write е for ё, so the two must compare as equal."""

@@ -97,11 +97,3 @@ DELIVERY_DELAY = (
 
 The Russian is "delivery is delayed (postponed)", "not yet delivered" and "attempts will continue".
 """
-
-# Guessing the charset of a Russian text
-
-CAPITAL_THEN_SMALL = r"[А-Я][а-я]"
-"""A Russian capital letter before a small one, as at the start of a sentence."""
-
-SMALL_THEN_CAPITAL = r"[а-я][А-Я]"
-"""A small Russian letter before a capital, which is rare in a text that was decoded correctly."""

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from io import BytesIO
-from zipfile import ZipFile, is_zipfile
+from zipfile import BadZipFile
 
 import structlog
 
+from bot.lib.archives import measure_unpacked_bytes
 from bot.lib.limited_process import ProcessFailedError, run_limited
 
 MAX_TEXT_CHARS = 400_000
@@ -32,13 +33,14 @@ def _read_paragraphs(content: bytes) -> str:
     import docx  # noqa: PLC0415
     from docx.oxml.ns import qn  # noqa: PLC0415
 
-    file = BytesIO(content)
-    if not is_zipfile(file):
+    try:
+        unpacked_bytes = measure_unpacked_bytes(content)
+    except BadZipFile:
         return ""
-    if sum(entry.file_size for entry in ZipFile(file).infolist()) > MAX_UNPACKED_BYTES:
+    if unpacked_bytes > MAX_UNPACKED_BYTES:
         return ""
     lines = []
-    for paragraph in docx.Document(file).element.iter(qn("w:p")):
+    for paragraph in docx.Document(BytesIO(content)).element.iter(qn("w:p")):
         # `paragraph.text` would leave out the words that were inserted with "Track changes".
         lines.append("".join(run.text for run in paragraph.iter(qn("w:r"))))
     return "\n".join(lines)[:MAX_TEXT_CHARS]

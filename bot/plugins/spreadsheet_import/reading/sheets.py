@@ -9,15 +9,16 @@ import csv
 import io
 import math
 import re
-import zipfile
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from enum import StrEnum
+from zipfile import BadZipFile
 
 import python_calamine as calamine
 
-from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LETTERS
+from bot.lib.archives import measure_unpacked_bytes
+from bot.lib.charsets import decode_text
 from bot.plugins.spreadsheet_import.reading.number_formats import format_number
 from bot.plugins.spreadsheet_import.reading.styles import PLAIN, Place, SheetStyles, read_styles
 from bot.plugins.spreadsheet_import.repairs import unwrap_cell
@@ -29,15 +30,14 @@ UNCALCULATED = "#FORMULA?"
 _ZIP_MAGIC = b"PK\x03\x04"
 _OLE_MAGIC = b"\xd0\xcf\x11\xe0"
 _ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")
-_ENCODING_BY_BOM = {b"\xef\xbb\xbf": "utf-8-sig", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
+_CSV_CHARSETS = ("utf_16", "cp1251", "cp866", "cp1252", "mac_cyrillic")
+"""What Excel and accounting programs write besides UTF-8."""
 _SEPARATORS = ";\t,|"
 _SAMPLE_CHARS = 100_000
 _SEPARATOR_SAMPLE_LINES = 100
 
 _MAX_CELL_CHARS = 32_767
 """Excel's limit."""
-
-_RUSSIAN_LETTERS = re.compile(f"[{CYRILLIC_BASIC_LETTERS}]{{3}}")
 
 Row = tuple[int, tuple[str, ...]]
 """The 1-based row number and the row's cells."""
@@ -125,9 +125,8 @@ def _check_unpacked_size(content: bytes) -> None:
     if not content.startswith(_ZIP_MAGIC):
         return
     try:
-        with zipfile.ZipFile(io.BytesIO(content)) as archive:
-            size = sum(entry.file_size for entry in archive.infolist())
-    except (zipfile.BadZipFile, NotImplementedError, ValueError):
+        size = measure_unpacked_bytes(content)
+    except BadZipFile:
         raise UnreadableSpreadsheetError(UnreadableReason.BROKEN) from None
     if size > MAX_UNPACKED_BYTES:
         raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
@@ -201,7 +200,7 @@ def _cell_text(cell: object, place: Place, styles: SheetStyles) -> str:
 
 def _read_csv(content: bytes) -> Iterator[list[str]]:
     """Yield the rows in any likely encoding and separator: Russian Excel writes cp1251 and ";"."""
-    text = _decode(content)
+    text = decode_text(content, _CSV_CHARSETS)
     if "\0" in text:
         raise UnreadableSpreadsheetError(UnreadableReason.BROKEN)
     first_line, _, rest = text.partition("\n")
@@ -241,23 +240,6 @@ def _split_rows(text: str, separator: str) -> Iterator[list[str]]:
             yield from csv.reader([line], delimiter=separator)
     else:
         yield from csv.reader(lines, delimiter=separator)
-
-
-def _decode(content: bytes) -> str:
-    """Decode Unicode, or else the Windows or DOS encoding that gives more Russian words."""
-    encoding = "utf-8"
-    for bom, bom_encoding in _ENCODING_BY_BOM.items():
-        if content.startswith(bom):
-            encoding = bom_encoding
-    try:
-        return content.decode(encoding)
-    except UnicodeDecodeError:
-        readings = [content.decode("cp1251", "replace"), content.decode("cp866", "replace")]
-        return max(readings, key=_count_russian_letter_runs)
-
-
-def _count_russian_letter_runs(text: str) -> int:
-    return len(_RUSSIAN_LETTERS.findall(text[:_SAMPLE_CHARS]))
 
 
 def _separator_score(text: str, separator: str) -> int:

@@ -97,6 +97,18 @@ def test_short_or_upper_case_text_without_a_charset_is_cp1251(text: str) -> None
     assert parse_email(f"\n{text}".encode("cp1251")).text == text
 
 
+@pytest.mark.parametrize("declared", ["", "; charset=utf-8"])
+def test_western_text_with_a_missing_or_wrong_charset_is_read(declared: str) -> None:
+    text = "Müller GmbH will attend, and so will José."
+    source = f"Content-Type: text/plain{declared}\n\n{text}"
+    assert parse_email(source.encode("cp1252")).text == text
+
+
+def test_utf_8_that_is_cut_inside_a_letter_loses_only_that_letter() -> None:
+    source = "Content-Type: text/plain; charset=utf-8\n\nБуду очно".encode()
+    assert parse_email(source[:-1]).text == "Буду очн\ufffd"
+
+
 def test_email_forwarded_as_an_attachment_is_read() -> None:
     email = make_email("Пересылаю")
     email.add_attachment(make_email("Утверждать нельзя", subject="Смета"))

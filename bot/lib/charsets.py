@@ -1,0 +1,31 @@
+"""Decodes text whose charset is not declared, or is declared wrongly."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from charset_normalizer import from_bytes
+
+from bot.lib.vocabulary.alphabet import SOUTH_SLAVIC_LETTERS
+
+_MISREAD = re.compile(f"[{SOUTH_SLAVIC_LETTERS}]|[À-ÿ]{{4}}")
+"""Marks of misread Russian, such as «Ќазвание» or «Ðîìàøêà» for «Название» or «Ромашка».
+
+The library takes any language for possible, and often ranks such a reading first.
+"""
+
+
+def decode_text(content: bytes, charsets: Sequence[str]) -> str:
+    """Return the content as UTF-8, or else in the likeliest of `charsets`.
+
+    UTF-8 may be slightly damaged, as when a mail server breaks a long line inside a letter.
+    Bytes that cannot be read become U+FFFD.
+    """
+    utf8 = content.decode("utf-8-sig", "replace")
+    non_ascii_count = len(utf8) - len(utf8.encode("ascii", "ignore"))
+    if utf8.count("\ufffd") * 4 <= non_ascii_count:
+        return utf8
+    # By default the library gives up on a text as short as «Yes».
+    matches = from_bytes(content, cp_isolation=list(charsets), threshold=1.0)
+    return min(map(str, matches), key=lambda text: bool(_MISREAD.search(text)), default=utf8)
