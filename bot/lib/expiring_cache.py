@@ -4,29 +4,30 @@ from __future__ import annotations
 
 from collections.abc import Callable, Hashable
 from datetime import datetime
+from threading import Lock
 from typing import TypeVar, cast
 
+from cachetools import LRUCache, cached
+
 MAX_AGE_SECONDS = 300
+MAX_VALUES = 1_000
 
 T = TypeVar("T")
 
 
 class ExpiringCache:
-    """Forgets all its values every MAX_AGE_SECONDS, which also limits its size."""
+    """Computes a value anew in each period of MAX_AGE_SECONDS. Thread-safe."""
 
     def __init__(self) -> None:
-        self._period = 0.0
-        self._values: dict[Hashable, object] = {}
+        @cached(LRUCache(MAX_VALUES), key=lambda key, _compute: key, lock=Lock())
+        def look_up(_key: Hashable, compute: Callable[[], object]) -> object:
+            return compute()
+
+        self._look_up = look_up
 
     def get(self, key: Hashable, now: datetime, compute: Callable[[], T]) -> T:
         period = now.timestamp() // MAX_AGE_SECONDS
-        if period != self._period:
-            self._period = period
-            self._values = {}
-        values = self._values  # another thread may start the next period meanwhile
-        if key not in values:
-            values[key] = compute()
-        return cast("T", values[key])
+        return cast("T", self._look_up((key, period), compute))
 
     def clear(self) -> None:
-        self._values = {}
+        self._look_up.cache_clear()

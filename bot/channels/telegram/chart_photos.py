@@ -7,13 +7,13 @@ from collections.abc import Awaitable, Callable
 from contextlib import nullcontext
 
 import structlog
+from cachetools import FIFOCache
 from telegram import Message
 
 from bot.lib.charts.chart import Chart
 from bot.lib.reports import chart_cache
 from bot.runtime.delivery.channel import DeliveryError, SendOutcome
 from bot.runtime.delivery.rate_limit import RateLimiter
-from bot.runtime.inbound.recent_dict import RecentDict
 
 PHOTO_TIMEOUT_SECONDS = 5.0
 PAUSE_AFTER_FAILURE_SECONDS = 60.0
@@ -32,8 +32,8 @@ class ChartPhotos:
         self._send_photo = send_photo
         self._limiter = limiter
         self._upload_lock = asyncio.Lock()
-        self._file_ids: dict[str, str] = RecentDict()
-        self._hash_above_message: dict[tuple[int, int], str] = RecentDict()
+        self._file_ids: FIFOCache[str, str] = FIFOCache(maxsize=1_000)
+        self._hash_above_message: FIFOCache[tuple[int, int], str] = FIFOCache(maxsize=1_000)
         self.paused_until = 0.0
         """The time until which charts are skipped, in seconds on the rate limiter's clock."""
 

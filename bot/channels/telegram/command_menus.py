@@ -8,6 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 import structlog
+from cachetools import FIFOCache
 from telegram import BotCommandScopeChat
 
 from bot.channels.telegram.sender import TelegramSender
@@ -15,7 +16,6 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import Role
 from bot.lib.address import Address, telegram_address
 from bot.runtime.delivery.channel import DeliveryError
-from bot.runtime.inbound.recent_dict import RecentDict
 from storage.database import Database
 
 MENU_TIMEOUT_SECONDS = 3.0
@@ -40,8 +40,8 @@ class CommandMenus:
     """A function that lists the (name, description) of each command for these roles."""
     save_hash: Callable[[Address, str], None]
     """A function that stores the hash of a chat's menu with a later commit."""
-    _known_menus: dict[int, tuple[frozenset[Role], Language]] = field(
-        default_factory=lambda: RecentDict(_MAX_TRACKED_CHATS)
+    _known_menus: FIFOCache[int, tuple[frozenset[Role], Language]] = field(
+        default_factory=lambda: FIFOCache(_MAX_TRACKED_CHATS)
     )
     """The roles and language that each recent chat's menu is for. It saves a query per reply."""
 

@@ -11,6 +11,7 @@ from functools import partial
 from typing import TypeVar
 
 import structlog
+from cachetools import FIFOCache
 
 from bot.channels.telegram.command_menus import CommandMenus
 from bot.channels.telegram.live_cards import LiveCardUpdater
@@ -25,7 +26,6 @@ from bot.lib.threads import await_for_future
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendOutcome
 from bot.runtime.delivery.rate_limit import RateLimiter
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
-from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import PendingReply, Reply, exceeds_message_limit, render_download
 from bot.runtime.inbound.throttling import Throttle
 
@@ -75,8 +75,8 @@ class ReplySender:
     """A function that cancels the receipts that a reply has made redundant, by outbox id."""
     new_ref: Callable[[], str]
     """A function that returns a random string, from which an error code is made."""
-    _keyboard_messages: dict[int, KeyboardMessage] = field(
-        default_factory=lambda: RecentDict(_MAX_TRACKED_CHATS)
+    _keyboard_messages: FIFOCache[int, KeyboardMessage] = field(
+        default_factory=lambda: FIFOCache(_MAX_TRACKED_CHATS)
     )
 
     def prepare(self, incoming: IncomingUpdate, reply: Reply) -> PendingReply:

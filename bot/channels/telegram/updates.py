@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 
 import structlog
+from cachetools import FIFOCache
 from telegram import Update
 
 from bot.channels.telegram.decode import (
@@ -30,7 +31,6 @@ from bot.runtime.failpoints import FailPoints
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.runtime.inbound.quarantine import Quarantine
-from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import PendingReply, Reply
 from bot.runtime.inbound.throttling import Throttle
 from bot.runtime.workers.base import STUCK_AFTER_SECONDS
@@ -78,7 +78,7 @@ class UpdateReceiver:
         self._on_answered = on_answered
         self._latest_tasks: dict[tuple[Address, int], _UpdateTasks] = {}
         """The latest work by sender and chat, so that a busy group delays no private reply."""
-        self._seen_updates: dict[int, asyncio.Task[Reply | None] | None] = RecentDict(
+        self._seen_updates: FIFOCache[int, asyncio.Task[Reply | None] | None] = FIFOCache(
             MAX_SEEN_UPDATES
         )
         """By update id: the task that is handling the update, or None once that is done."""

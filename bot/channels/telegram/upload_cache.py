@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator, Callable, Collection, Sequence
 from contextlib import asynccontextmanager
 from datetime import datetime
 
+from cachetools import FIFOCache
 from telegram import Audio, Document, InputFile, Message, PhotoSize, Video, VideoNote, Voice
 
 from bot.channels.telegram.attachments import Attachment
@@ -17,7 +18,6 @@ from bot.lib.address import TELEGRAM, telegram_address
 from bot.runtime import file_notices
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.runtime.file_store import LOCAL_FILE_PREFIX, MAX_FILE_BYTES, FileStore
-from bot.runtime.inbound.recent_dict import RecentDict
 from storage.database import Database
 from storage.files import FileRecord, FileState
 from storage.store import Store
@@ -41,7 +41,7 @@ class UploadCache:
         self.uploading: set[str] = set()
         """The references of the files that are being uploaded."""
         self._upload_ended = asyncio.Condition()
-        self._sent_as_document: dict[str, Attachment] = RecentDict()
+        self._sent_as_document: FIFOCache[str, Attachment] = FIFOCache(maxsize=1_000)
         """By reference, the files that Telegram took only as documents, such as odd pictures."""
 
     @asynccontextmanager

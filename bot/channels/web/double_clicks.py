@@ -13,12 +13,12 @@ from copy import copy
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
+from cachetools import FIFOCache
 from starlette.requests import Request
 from starlette.responses import Response
 
 from bot.channels.web.sessions import SessionGuard, read_form, read_form_field
 from bot.features.people.accounts.rules import hash_text
-from bot.runtime.inbound.recent_dict import RecentDict
 
 REPEAT_WINDOW = timedelta(minutes=1)
 
@@ -40,7 +40,7 @@ class DoubleClickGuard:
 
     def __init__(self, sessions: SessionGuard) -> None:
         self._sessions = sessions
-        self._submissions: RecentDict[str, _Submission] = RecentDict()
+        self._submissions: FIFOCache[str, _Submission] = FIFOCache(maxsize=1_000)
 
     async def respond_once(
         self, request: Request, respond: Callable[[], Awaitable[Response]]

@@ -8,6 +8,7 @@ from collections.abc import Awaitable, Callable, Hashable
 from contextlib import suppress
 from functools import partial
 
+from cachetools import FIFOCache
 from python_multipart.multipart import parse_options_header
 from starlette.exceptions import HTTPException
 from starlette.middleware.errors import ServerErrorMiddleware
@@ -29,9 +30,9 @@ from bot.channels.web.sessions import (
 from bot.channels.web.unavailable import RETRY_SOON
 from bot.framework.screen import Text
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.lib.rate_limit import RateLimit
 from bot.runtime.file_store import MAX_FILE_BYTES
 from bot.runtime.http_server import client_network
-from bot.runtime.inbound.recent_dict import RecentDict
 from storage.database import DatabaseUnavailableError
 
 MAX_UPLOAD_BYTES = 3 * MAX_FILE_BYTES
@@ -44,29 +45,6 @@ ANONYMOUS_BURST = 600
 
 _MAX_KEPT_ERROR_PAGES = 20
 _MANY_PART_OPTIONS = re.compile(rb"\r\n(?i:content-disposition):(?:[^\r;]*+;){20}")
-
-
-class RateLimit:
-    """Allows each key `burst` events at once, and then one every `interval_seconds`.
-
-    Remembers the 10,000 most recent keys. Source: the generic cell rate algorithm, ITU-T I.371.
-    """
-
-    def __init__(self, clock: Callable[[], float], *, burst: int, interval_seconds: float) -> None:
-        self._clock = clock
-        self._burst = burst
-        self._interval_seconds = interval_seconds
-        self._refilled_at: RecentDict[str, float] = RecentDict(10_000)
-        """By key: the time at which its whole allowance is available again."""
-
-    def allows(self, key: str) -> bool:
-        max_backlog_seconds = (self._burst - 1) * self._interval_seconds
-        return self._refilled_at.get(key, 0) <= self._clock() + max_backlog_seconds
-
-    def charge(self, key: str, events: int = 1) -> None:
-        """Count events against the key's allowance; a negative number gives them back."""
-        start = max(self._refilled_at.get(key, 0), self._clock())
-        self._refilled_at[key] = start + events * self._interval_seconds
 
 
 class RequestLimits:
@@ -90,7 +68,7 @@ class RequestLimits:
         self._sessions = RateLimit(clock, burst=SESSION_BURST, interval_seconds=0.2)
         self._networks = RateLimit(clock, burst=ANONYMOUS_BURST, interval_seconds=0.05)
         self._open_requests: list[str] = []
-        self._error_pages: RecentDict[Hashable, bytes] = RecentDict(_MAX_KEPT_ERROR_PAGES)
+        self._error_pages: FIFOCache[Hashable, bytes] = FIFOCache(_MAX_KEPT_ERROR_PAGES)
         """By status, language and the cluster's settings, which give the name and the logo."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:

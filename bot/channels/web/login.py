@@ -10,6 +10,7 @@ from functools import partial
 from typing import TypeVar
 
 import structlog
+from cachetools import FIFOCache
 from starlette.background import BackgroundTask
 from starlette.requests import Request
 from starlette.responses import Response
@@ -20,7 +21,6 @@ from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.double_clicks import DoubleClickGuard, new_form_nonce
-from bot.channels.web.limits import RateLimit
 from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import (
     CodeRequest,
@@ -38,10 +38,10 @@ from bot.framework.screen import Text
 from bot.lib.address import EMAIL, Address, email_address
 from bot.lib.mailboxes import is_same_mailbox, mailbox_key, rate_limit_key
 from bot.lib.parsing.phone_and_email import parse_email
+from bot.lib.rate_limit import RateLimit
 from bot.lib.refusal import Refusal
 from bot.runtime.delivery.channel import DeliveryError, SendOutcome
 from bot.runtime.http_server import client_network
-from bot.runtime.inbound.recent_dict import RecentDict
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 
@@ -91,7 +91,7 @@ class EmailLimits:
         self._mailboxes = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
         self._networks = limit(burst=EMAILS_PER_NETWORK, interval_seconds=3600)
         self._listed = limit(burst=EXTRA_EMAILS_PER_LISTED_ADDRESS, interval_seconds=24 * 3600)
-        self._refundable: RecentDict[tuple[str, str], bool] = RecentDict()
+        self._refundable: FIFOCache[tuple[str, str], bool] = FIFOCache(maxsize=1_000)
         """The emails that counted against their network. Signing in earns no others."""
 
     def charge_for_any_email(self, email: str, network: str) -> bool:

@@ -6,7 +6,8 @@ import secrets
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from bot.runtime.inbound.recent_dict import RecentDict
+from cachetools import FIFOCache
+
 from bot.runtime.inbound.reply import Reply
 
 _MAX_SESSIONS = 2_000
@@ -36,8 +37,8 @@ class ScreenCache:
     """Holds each session's pending status message and its last few confirmations."""
 
     def __init__(self) -> None:
-        self._statuses: RecentDict[str, SavedReply] = RecentDict(_MAX_SESSIONS)
-        self._replies: RecentDict[str, RecentDict[str, SavedReply]] = RecentDict(_MAX_SESSIONS)
+        self._statuses: FIFOCache[str, SavedReply] = FIFOCache(_MAX_SESSIONS)
+        self._replies: FIFOCache[str, FIFOCache[str, SavedReply]] = FIFOCache(_MAX_SESSIONS)
 
     def set_status(self, session_key: str, status: SavedReply) -> None:
         self._statuses[session_key] = status
@@ -51,13 +52,13 @@ class ScreenCache:
     def add(self, session_key: str, saved: SavedReply, path: str = "") -> str:
         """Save a reply and return the path of its page, which works only in this session."""
         path = path or f"/now/{secrets.token_hex(4)}"
-        replies = self._replies.get(session_key) or RecentDict(_REPLIES_PER_SESSION)
+        replies = self._replies.get(session_key) or FIFOCache(_REPLIES_PER_SESSION)
         replies[path] = saved
         self._replies[session_key] = replies
         return path
 
     def find(self, session_key: str, access: str, path: str) -> SavedReply | None:
-        saved = self._replies.get(session_key, RecentDict()).get(path)
+        saved = self._replies.get(session_key, FIFOCache(0)).get(path)
         if saved is None or saved.access != access:
             return None
         return saved

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from threading import Lock
 
 import structlog
+from cachetools import LRUCache
 
 from bot.lib.charts.chart import Chart
 from bot.lib.limited_process import HANG_TIMEOUT_SECONDS
@@ -56,20 +57,18 @@ class ChartCache:
         self._draw = draw
         self._pool = ThreadPoolExecutor(1, "chart")
         self._lock = Lock()
-        self._pictures: dict[str, PendingPicture] = {}
+        self._pictures: LRUCache[str, PendingPicture] = LRUCache(MAX_CACHED_CHARTS)
 
     def request(self, chart: Chart[str]) -> PendingPicture:
         """Return the chart's picture at once, starting it if necessary."""
         key = chart.content_hash()
         with self._lock:
-            picture = self._pictures.pop(key, None)
+            picture = self._pictures.get(key)
             if picture is None or picture.needs_retry:
                 picture = PendingPicture(
                     chart, self._pool.submit(self._try_draw, chart), time.monotonic()
                 )
-            self._pictures[key] = picture
-            if len(self._pictures) > MAX_CACHED_CHARTS:
-                del self._pictures[next(iter(self._pictures))]
+                self._pictures[key] = picture
         return picture
 
     async def png_for_page(self, content_hash: str) -> bytes | None:

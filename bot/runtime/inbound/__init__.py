@@ -23,5 +23,5 @@ The modules:
 * `free_messages`: what a reply is about, and long texts that came in parts.
 * `masking`: removes secret codes from input before it can be stored.
 * `throttling`, `quick_presses`, `quarantine`: guard against floods, double taps and crashes.
-* `viewports`, `recent_dict`: the little state that is held in memory for each user.
+* `viewports`: the page of a list that each user is on.
 """

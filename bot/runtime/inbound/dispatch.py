@@ -10,6 +10,7 @@ from traceback import format_tb
 from typing import TypeVar
 
 import structlog
+from cachetools import FIFOCache
 
 from bot.features.groups import events as groups
 from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
@@ -39,7 +40,6 @@ from bot.runtime.inbound.events import (
 )
 from bot.runtime.inbound.free_messages import FirstPartTracker, PasteTracker
 from bot.runtime.inbound.quick_presses import Haste, QuickPressGuard
-from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import (
     Reply,
     build_secret_receipt,
@@ -95,7 +95,7 @@ class Dispatcher:
         self._first_parts = FirstPartTracker()
         self._quick_presses = quick_presses
         self._viewports = ViewportTracker()
-        self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
+        self._last_pressed_at: FIFOCache[Address, datetime] = FIFOCache(maxsize=1_000)
         self._bot_id = bot_id
         self._metrics = metrics
 

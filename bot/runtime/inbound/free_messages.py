@@ -7,6 +7,8 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
 
+from cachetools import FIFOCache
+
 from bot.framework.callbacks import Callback
 from bot.framework.email_links import subject_of
 from bot.framework.feature import FreeMessage, Quote
@@ -26,7 +28,6 @@ from bot.runtime.inbound.events import (
     RepliedTo,
     TextMessage,
 )
-from bot.runtime.inbound.recent_dict import RecentDict
 
 PASTE_WINDOW = timedelta(seconds=2)
 MIN_PART_UTF16_UNITS = MAX_MESSAGE_UTF16_UNITS // 2
@@ -107,7 +108,7 @@ class PasteTracker:
     """Recognises the later parts of a long text that a client has cut into several messages."""
 
     def __init__(self) -> None:
-        self._last_parts: RecentDict[Address, tuple[TextMessage, Paste]] = RecentDict()
+        self._last_parts: FIFOCache[Address, tuple[TextMessage, Paste]] = FIFOCache(maxsize=1_000)
 
     def follow(self, incoming: IncomingUpdate, draft: Draft | None) -> IncomingUpdate:
         """Return the update, with the whole text so far if it is a later part of a paste.
@@ -145,7 +146,7 @@ class FirstPartTracker:
     """Remembers when each user's latest album or long paste began."""
 
     def __init__(self) -> None:
-        self._first_parts: RecentDict[Address, tuple[str, datetime]] = RecentDict()
+        self._first_parts: FIFOCache[Address, tuple[str, datetime]] = FIFOCache(maxsize=1_000)
 
     def follow(self, incoming: IncomingUpdate, now: datetime) -> datetime | None:
         """Return the time of the first part if this is a later one. Call after `PasteTracker`."""

@@ -12,10 +12,11 @@ from dataclasses import dataclass, replace
 from enum import Enum, auto
 from itertools import chain
 
+from cachetools import FIFOCache
+
 from bot.framework import acting
 from bot.framework.app_context import AppContext
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
-from bot.runtime.inbound.recent_dict import RecentDict
 from bot.runtime.inbound.reply import Reply
 
 SECOND_TAP_SECONDS = 0.8
@@ -77,9 +78,9 @@ class QuickPressGuard:
         self._app = app
         self._codec = app.renderer.codec
         self._clock = clock
-        self._last_presses: RecentDict[int, _Press] = RecentDict()
-        self._drawings: RecentDict[tuple[int, int | None], _Drawing] = RecentDict()
-        self._permanent_messages: RecentDict[tuple[int, int | None], bool] = RecentDict()
+        self._last_presses: FIFOCache[int, _Press] = FIFOCache(maxsize=1_000)
+        self._drawings: FIFOCache[tuple[int, int | None], _Drawing] = FIFOCache(maxsize=1_000)
+        self._permanent_messages: FIFOCache[tuple[int, int | None], bool] = FIFOCache(maxsize=1_000)
 
     def find_haste(self, incoming: IncomingUpdate) -> Haste | None:
         """Return why an update must not reach its handler; None if it may."""

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from threading import Lock
+
+from cachetools import FIFOCache
+
 from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.framework.feature import Command
 from bot.framework.rendering import Viewport
@@ -9,7 +13,6 @@ from bot.framework.request import Request
 from bot.framework.screen import Screen
 from bot.lib.address import Address
 from bot.runtime.inbound.events import ButtonPress, InboundEvent
-from bot.runtime.inbound.recent_dict import RecentDict
 
 
 class ViewportTracker:
@@ -19,7 +22,8 @@ class ViewportTracker:
     """
 
     def __init__(self) -> None:
-        self._pages: RecentDict[Address, tuple[Callback | None, int, int]] = RecentDict()
+        self._lock = Lock()
+        self._pages: FIFOCache[Address, tuple[Callback | None, int, int]] = FIFOCache(maxsize=1_000)
 
     def follow(self, request: Request, event: InboundEvent | None, response: Screen) -> Viewport:
         """Record a turned page, and return the part of `response` to show after `event`."""
@@ -29,12 +33,13 @@ class ViewportTracker:
         if isinstance(event, ButtonPress):
             callback = request.app.renderer.codec.find(event.data)
             is_notice = event.is_on_permanent and response.kind.redraws
-        if isinstance(callback, ShowPage):
-            self._pages[address] = (response.source, response.version, callback.first_item)
-        elif isinstance(event, Command) or callback == request.app.menu:
-            self._pages.pop(address, None)
+        with self._lock:  # pages are also drawn on the threads that only read
+            if isinstance(callback, ShowPage):
+                self._pages[address] = (response.source, response.version, callback.first_item)
+            elif isinstance(event, Command) or callback == request.app.menu:
+                self._pages.pop(address, None)
+            source, version, start = self._pages.get(address, (None, 0, 0))
 
-        source, version, start = self._pages.get(address, (None, 0, 0))
         if source != response.source or version != response.version:
             start = 0
         if isinstance(callback, ShowMoreButtons):

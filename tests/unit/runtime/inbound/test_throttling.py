@@ -152,7 +152,7 @@ def test_number_of_tracked_users_is_bounded(throttle: Throttle):
         throttle.check_and_charge(stranger, costs_token=True)
         throttle.grant_free_press(stranger, SCREEN)
 
-    assert len(throttle._buckets) == len(throttle._unpressed) == 10_000
+    assert len(throttle._buckets._refilled_at) == len(throttle._unpressed) == 10_000
 
 
 def test_active_flooder_is_not_evicted_by_other_users(throttle: Throttle):
