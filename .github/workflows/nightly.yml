@@ -23,6 +23,22 @@ jobs:
       - uses: actions/checkout@v5
       - run: .ci/run ci-full
 
+  lowest:
+    name: The lowest permitted versions
+    runs-on: ubuntu-latest
+    container: python:3.11-bookworm
+    timeout-minutes: 60
+    env:
+      PYTHON: python3.11
+    steps:
+      - uses: actions/checkout@v5
+      - run: pip install uv
+      - name: Lock the lower bounds of pyproject.toml in place of the usual versions
+        run: |
+          uv pip compile pyproject.toml --extra test --upgrade --resolution lowest-direct \
+            --generate-hashes --output-file requirements/test.txt
+      - run: make test
+
   # Not in a container: the runner itself is a throw-away machine with systemd and Docker.
   deploy:
     name: The service and Compose, by the operator's guide
