@@ -26,6 +26,7 @@ _MIN_SHARE_KEPT = 0.6
 """The share of its words that a text must keep to count as corrected and not as rewritten."""
 
 _ALLOWED_URL_PREFIXES = ("http://", "https://", "tg://user?id=", "mailto:", "tel:")
+_CODE_CLASS_PREFIX = "language-"
 _TAG_ALIASES = {"strong": "b", "em": "i", "ins": "u", "del": "s", "strike": "s"}
 _TAG_OR_BRACKET = re.compile(f"{_TAG.pattern}|<")
 _LINK_WITHOUT_URL = re.compile(r"<a>(.*?)</a>", re.DOTALL)
@@ -84,7 +85,7 @@ def _filter_attribute(_tag: str, name: str, value: str) -> str | None:
     if name == "href":
         return value if value.lower().startswith(_ALLOWED_URL_PREFIXES) else None
     if name == "class":
-        return f"language-{value.removeprefix('language-')}"
+        return _CODE_CLASS_PREFIX + value.removeprefix(_CODE_CLASS_PREFIX)
     return ""
 
 
