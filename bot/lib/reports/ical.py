@@ -39,6 +39,13 @@ class CalendarEvent:
     is_cancelled: bool = False
 
 
+class _Text(icalendar.vText):
+    """A text that keeps every backslash. `icalendar` takes one before "N" for a line break."""
+
+    def to_ical(self) -> bytes:
+        return b"\\\\".join(icalendar.vText(part).to_ical() for part in self.split("\\"))
+
+
 def render_ical(event: CalendarEvent) -> str:
     """Return the text of an .ics file: CRLF line ends, lines up to 75 octets, times in UTC."""
     entry = icalendar.Event()
@@ -71,14 +78,21 @@ def render_ical(event: CalendarEvent) -> str:
     else:
         file.add("method", "PUBLISH")
     file.add_component(entry)
-    content: bytes = file.to_ical(sorted=False)
-    return content.decode()
+    return _to_bytes(file).decode()
 
 
 def with_attendee(text: str, email: str) -> bytes:
     """Address an .ics file that was rendered without an attendee."""
     file = icalendar.Calendar.from_ical(text)
     _add_attendee(file.subcomponents[0], email)
+    return _to_bytes(file)
+
+
+def _to_bytes(file: icalendar.Component) -> bytes:
+    entry = file.subcomponents[0]
+    for name in ("SUMMARY", "LOCATION", "DESCRIPTION"):
+        if name in entry:
+            entry[name] = _Text(str(entry[name]))
     content: bytes = file.to_ical(sorted=False)
     return content
 

@@ -274,7 +274,7 @@ def render_csv(table: Table) -> bytes:
     """Return a CSV file that Russian Excel opens directly: UTF-8 with a BOM, semicolons."""
     buffer = StringIO()
     writer = csv.writer(buffer, delimiter=";", lineterminator="\r\n")
-    writer.writerow(table.header)
+    writer.writerow(map(_csv_cell, table.header))
     writer.writerows(tuple(map(_csv_cell, row)) for row in table.rows)
     return buffer.getvalue().encode("utf-8-sig")
 

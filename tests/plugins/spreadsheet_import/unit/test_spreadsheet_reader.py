@@ -69,6 +69,13 @@ def test_excel_separator_line_is_not_a_row():
     assert read_first_sheet(b"sep=|\r\na|b;c\r\n") == [(2, ("a", "b;c"))]
 
 
+def test_an_exported_heading_is_no_formula_and_comes_back():
+    header = ("Название", "+/- к плану")
+    content = render_csv(Table("Т", header, (("Лад", "5"),), NOON))
+    assert b";+" not in content
+    assert read_first_sheet(content)[0][1] == header
+
+
 def test_exported_text_cells_round_trip():
     cells = ("=1+1", "+7 383 000-00-01", "-", "@x", "0012345673", "1165499000017", "5499000018")
     table = Table("Т", tuple("абвгдеж"), (cells,), NOON)

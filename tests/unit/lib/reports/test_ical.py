@@ -10,7 +10,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from bot.lib.reports.ical import CalendarEvent, render_ical
+from bot.lib.reports.ical import CalendarEvent, render_ical, with_attendee
 
 OCTETS_PER_LINE = 75  # RFC 5545, 3.1
 NSK = ZoneInfo("Asia/Novosibirsk")
@@ -119,3 +119,10 @@ def test_folding_at_boundary_lengths(size: int):
     content = render_ical(replace(EVENT, title="x" * size))
     assert f"\r\nSUMMARY:{'x' * size}\r\n" in content.replace("\r\n ", "")
     assert (f"\r\nSUMMARY:{'x' * size}\r\n" in content) == (size < OCTETS_PER_LINE - 8)
+
+
+def test_a_backslash_before_n_is_no_line_break():
+    path = r"S:\Cluster\Notes\new"
+    text = render_ical(replace(EVENT, title=path, place=path, description=path))
+    for file in (text, with_attendee(text, "oleg@example.org").decode()):
+        assert file.count(r":S:\\Cluster\\Notes\\new" + "\r\n") == 3
