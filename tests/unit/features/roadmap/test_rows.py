@@ -174,3 +174,20 @@ def test_a_line_whose_dates_compete_gets_none(line: str):
 def test_a_line_without_a_due_date_of_its_own_is_shown_as_left_out(lines: str):
     left_out = ["left out"] * len(lines.splitlines())
     assert read(f"Форум — 1 мая\n{lines}") == ["Форум · 01.05", *left_out]
+
+
+@pytest.mark.parametrize(
+    ("text", "row"),
+    [
+        ('"Сайт кластера\nи буклет"\t01.06.2027', "Сайт кластера и буклет · 01.06"),
+        ('1 "Сайт ""Лад""\r\nи буклет" 01.06.2027', 'Сайт "Лад" и буклет · 01.06'),
+        ('Сайт\t01.06.2027\t"Орлов,\nКим"', "Сайт · 01.06 · Орлов, Ким"),
+        ("Сайт июнь - август", "Сайт · 31.08"),
+        ("Website\tJune — August\tfinance", "Website · 31.08 · finance"),
+        ("Отчёт за март — май", "Отчёт за март · 31.05"),
+        ("Праздник к 9 мая — до 30 апреля", "Праздник к 9 мая · 30.04"),
+        ("Праздник к 9 мая\t30.04.2027\tОрлов", "Праздник к 9 мая · 30.04 · Орлов"),
+    ],
+)
+def test_a_cell_stays_whole_despite_its_lines_dashes_and_dates(text: str, row: str):
+    assert read(text) == [row]
