@@ -39,12 +39,12 @@ class AnswerAboutOrganisation(Callback, tag="impsame"):
 
 
 class AnswerAboutColumn(Callback, tag="impcol"):
-    """Say what becomes of one of a list's other columns, or how its ambiguous numbers are read."""
+    """Say what becomes of a list's other column, or how its numbers or statuses are read."""
 
     import_id: int
     digest: int
     number: int
-    """The answer: a member of `own_columns.models.Answer`, or a year."""
+    """The answer: a member of `own_columns.models.Answer` or of `StatusAnswer`, or a year."""
 
 
 class AddLeftOutRow(Callback, tag="impadd"):

@@ -34,6 +34,7 @@ from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.plugins.spreadsheet_import import repairs
 from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry, Note, NoteKind
+from bot.plugins.spreadsheet_import.status_remarks import split_status
 from bot.plugins.spreadsheet_import.vocabulary import (
     CONTACT_SYNONYMS,
     CORE_MANUFACTURER_SYNONYMS,
@@ -133,9 +134,14 @@ class RowParser:
             typed = {key: cell for key, cell in typed.items() if key not in _OWN_COLUMNS}
             typed["name"] = people[0]
         typed = dict(typed)
+        _move_status_out_of_names(typed)
         notes += _trim_names(typed)
         cells = _with_derived_cells(typed)
         values: dict[str, str] = {}
+        status_words = ""
+        if "status" in cells and not self.find_choice("status", cells["status"]):
+            status_words = excerpt(cells.pop("status"), MAX_UNREAD_CHARS)
+            values["status"] = OrganisationStatus.OBSERVES  # until staff say what it means
         for column in COLUMNS:
             if column not in cells:
                 continue
@@ -151,9 +157,16 @@ class RowParser:
                 if column in {"phone", "email"}:
                     notes += self._note_surplus(column, cell, values[column])
         values.update(self._find_misplaced_contacts(cells))
-        if "status" in cells:  # a status that was not understood must not give the vote
-            values.setdefault("status", OrganisationStatus.OBSERVES)
-        return Entry(row, values, notes, normalise_text(typed.get("name", "")[:_MAX_NAME_CHARS]))
+        typed_name = normalise_text(typed.get("name", "")[:_MAX_NAME_CHARS])
+        return Entry(row, values, notes, typed_name, status_words=status_words)
+
+    def can_read(self, column: str, cell: str) -> bool:
+        """Return whether a cell gives a value for its column."""
+        try:
+            self._parse_cell(column, cell, {})
+        except Refusal:
+            return False
+        return True
 
     def _note_surplus(self, column: str, cell: str, taken: str) -> list[Note]:
         """Return a note about any other addresses or telephones in a cell, valid or not."""
@@ -218,6 +231,16 @@ class RowParser:
         if column == "legal_form":
             return "other"
         raise Refusal("form-choose-button")
+
+
+def _move_status_out_of_names(cells: dict[str, str]) -> None:
+    """Take the status from a name such as "Acme Ltd (observer)", if the row has no other."""
+    if "status" in cells:
+        return
+    for column in sorted(NAME_COLUMNS & cells.keys()):
+        cells[column], status = split_status(cells[column])
+        if status:
+            cells["status"] = status
 
 
 def _trim_names(cells: dict[str, str]) -> list[Note]:

@@ -136,6 +136,11 @@ LAYOUT_FORM = Form(
         questions.optional_text(_EXCLUDED, _parse_row_numbers),
     ),
 )
+LAYOUT_EDITS = (
+    {_COLUMN: Text("label-import_column"), _EXCLUDED: Text("label-import_excluded")},
+    {_HEADER: Text("label-import_header"), _SHEET: Text("label-import_sheet")},
+)
+"""The rows of buttons on that form's review."""
 
 
 def layout_answers(pending: Import, parsed: ParsedList) -> Answers:

@@ -12,6 +12,7 @@ from bot.features.people.listings.welcome import list_unwelcomed_ids
 from bot.features.people.organisations.forms import ORGANISATION_FORM, SHORT_NAME, WITHOUT_CONTACTS
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
+from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
@@ -39,6 +40,7 @@ from bot.plugins.spreadsheet_import.callbacks import (
 from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST
 from bot.plugins.spreadsheet_import.models import AddressAnswer, Import, ParsedList
 from bot.plugins.spreadsheet_import.repository import ImportRepository
+from bot.plugins.spreadsheet_import.rules import ALL_NEW
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory, marker=Marker.ORGANISATION)
 
@@ -136,7 +138,20 @@ def _current_layout(request: Request, import_id: int) -> Answers:
     return forms.layout_answers(pending, _get_parsed(pending))
 
 
-@routes.form(ChangeImportLayout, forms.LAYOUT_FORM, refresh=show_import, initial=_current_layout)
+def _review_layout(request: Request, import_id: int) -> Review:
+    """Say how the list is read now, with a button for each thing that can be changed."""
+    summary = views.describe_columns(_get_parsed(_load(request, import_id)))
+    return Review(Text("import-what-to-change"), summary, edits=forms.LAYOUT_EDITS)
+
+
+@routes.form(
+    ChangeImportLayout,
+    forms.LAYOUT_FORM,
+    refresh=show_import,
+    initial=_current_layout,
+    preview=_review_layout,
+    is_reviewed_on_page=False,
+)
 def change_layout(request: Request, import_id: int, answers: Answers) -> Screen:
     pending = _load(request, import_id)
     layout = forms.apply_layout_answers(pending, _get_parsed(pending), answers)
@@ -179,9 +194,10 @@ def answer_about_organisation(
 def answer_about_column(request: Request, import_id: int, digest: int, number: int) -> Screen:
     pending = _load(request, import_id)
     answers = dict(pending.layout.column_answers)
-    plan = services.make_plan(request, pending).columns
-    digests = {offer.digest for offer in plan.offers}
-    digests |= {question.digest for question in plan.questions}
+    plan = services.make_plan(request, pending)
+    digests = {offer.digest for offer in plan.columns.offers}
+    digests |= {question.digest for question in plan.columns.questions}
+    digests |= {question.digest for question in plan.status_questions} | {ALL_NEW}
     if digest in digests:
         answers[str(digest)] = number
     pending = replace(pending, layout=replace(pending.layout, column_answers=answers))
@@ -197,7 +213,7 @@ def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen
     plan = services.make_plan(request, _load(request, import_id))
     if plan.fingerprint != fingerprint:
         plan = plan.without_new_columns()
-    if plan.fingerprint != fingerprint:
+    if plan.fingerprint != fingerprint or plan.unanswered_statuses:
         raise Refusal("import-changed")
     task_count = services.apply_plan(request, plan)
     request.store.use(ImportRepository).delete_of_person(request.actor.id)

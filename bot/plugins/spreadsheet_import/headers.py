@@ -42,6 +42,7 @@ from bot.plugins.spreadsheet_import.vocabulary import (
     OTHER_THINGS_IN_HEADINGS,
     PARTICIPANT_IN_HEADINGS,
     RUSSIAN_NO,
+    STATUS_HEADINGS,
     WORDS_AFTER_YEAR,
     YES_OR_NO,
 )
@@ -59,6 +60,7 @@ _ORGANISATION_HEADING = re.compile(ORGANISATION_HEADINGS)
 _OTHER_THING = re.compile(rf"\b(?:{OTHER_THINGS_IN_HEADINGS})")
 _OTHER_ORGANISATION = re.compile(rf"\b(?:{OTHER_ORGANISATIONS_IN_HEADINGS})")
 _PARTICIPANT_WORD = re.compile(PARTICIPANT_IN_HEADINGS)
+_STATUS_HEADING = re.compile(STATUS_HEADINGS)
 _ACTIVITY_CODE = re.compile(r"\d\d\.\d\d?\b")
 _HEAD_WORD = re.compile(HEAD_WORDS, re.IGNORECASE)
 _OTHER_OWNER = re.compile(OTHER_OWNERS_OF_CONTACTS, re.IGNORECASE)
@@ -152,6 +154,10 @@ def is_built_in_heading(cell: str) -> bool:
     return any(not match.is_inexact for match in _list_matches(cell))
 
 
+def is_status_heading(cell: str) -> bool:
+    return bool(_STATUS_HEADING.fullmatch(normalise_heading(cell[:_SAMPLE_CHARS])))
+
+
 def is_column_of_people(heading: str, cells: Sequence[str]) -> bool:
     """Return whether a column's heading and its cells both say that it has people's names."""
     samples = [_sample(cell) for cell in cells]
@@ -165,21 +171,23 @@ def is_column_of_contacts(heading: str, cells: Sequence[str]) -> bool:
     return is_announced or _is_mostly(samples, has_contact)
 
 
-def find_filled_key(number: int, headings: Mapping[int, str], people: Sequence[int]) -> str:
-    """Return "phone" or "email" if a further column of contacts is the imported person's, or "".
+def find_filled_key(heading: str, cells: Sequence[str]) -> str:
+    """Return "name", "phone" or "email" if a further column can stand in for that one, or "".
 
-    "Mobile" is, but "Fax" and "Email of the accountant" are not.
-
-    Args:
-        people: The numbers of the columns with people's names, the imported one first.
+    "Director" and "Mobile" can, but "Fax" and "Email of the accountant" cannot.
     """
-    heading = headings[number]
-    key = _best_key(heading)
-    if key not in {"phone", "email"} or _is_about_another_person(number, people, headings):
-        return ""
     if _OTHER_OWNER.search(heading):
         return ""
-    return key
+    if is_column_of_people(heading, cells):
+        return "name"
+    if not is_column_of_contacts(heading, cells):
+        return ""
+    if (key := _best_key(heading)) in {"phone", "email"}:
+        return key
+    samples = [_sample(cell) for cell in cells]
+    if _is_mostly(samples, _is_only_email):
+        return "email"
+    return "phone" if _is_mostly(samples, _is_phone_not_date) else ""
 
 
 def _with_row_above(rows: Sequence[Row], header: Header) -> Header:
@@ -290,6 +298,11 @@ def match_columns(rows: Sequence[Row], header: Header, parser: RowParser) -> dic
     keys |= dict.fromkeys(_list_name_parts(keys, headings), "name")
 
     keys = _with_names_by_cells(keys, matches, headings, samples)
+
+    for number, heading in headings.items():
+        is_free = number not in keys and not _is_taken("status", keys)
+        if is_free and is_status_heading(heading):
+            keys[number] = "status"
 
     recognised = {*matches, *keys}
     unknown = {number: cells for number, cells in samples.items() if number not in recognised}
@@ -449,7 +462,7 @@ def _assign_keys(
         match = matches[number]
         if match.key in keys.values():
             continue
-        if match.key in PERSON_COLUMNS and _is_about_another_person(number, people, headings):
+        if match.key in PERSON_COLUMNS and is_about_another_person(number, people, headings):
             continue
         if match.key in NAME_COLUMNS:
             if name_column is None:
@@ -550,7 +563,7 @@ def _is_acronym(short: str, full: str) -> bool:
     return any(len(word) > 1 and word in initials for word in _proper_words(short))
 
 
-def _is_about_another_person(
+def is_about_another_person(
     number: int, people: Sequence[int], headings: Mapping[int, str]
 ) -> bool:
     """Return whether a column, such as a telephone, is not about the person who is imported.

@@ -151,7 +151,9 @@ class OtherColumn:
     has_contacts: bool = False
     """Whether it is a further column of telephones or email addresses."""
     fills: str = ""
-    """"phone" or "email", if its cells stand in for the empty ones of that column."""
+    """"name", "phone" or "email", if its cells stand in for the empty ones of that column."""
+    is_of_second_person: bool = False
+    """Whether it fills only the rows that name nobody else, as the director's columns may."""
 
 
 @dataclass(frozen=True)
@@ -175,6 +177,8 @@ class Entry:
     """Whether it comes after the last row of totals, as an average or a signature does."""
     has_erased_contact: bool = False
     """Whether its person has the telephone or address of somebody who was erased."""
+    status_words: str = ""
+    """What the list says about its status, if staff must be asked what that means."""
 
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:
@@ -199,7 +203,7 @@ class Layout:
     """The user's corrections, oldest first: (column number, key, OWN_COLUMN or "" for none)."""
     excluded_rows: Sequence[int] = ()
     column_answers: Mapping[str, int] = field(default_factory=dict)
-    """The answers about the other columns, by the digest of the offer or the question."""
+    """The answers about statuses and other columns, by the digest of the offer or question."""
 
     def override(self, guessed: Mapping[int, str]) -> dict[int, str]:
         """Apply the corrections to keys by column number. A key leaves its former columns."""
@@ -271,6 +275,14 @@ class AddressAnswer(IntEnum):
     SHARED = 1
     PASSED = 2
     """It has passed from its holder to a successor."""
+
+
+class StatusAnswer(IntEnum):
+    """What becomes of the new organisations of which a list says the same."""
+
+    VOTE = 1
+    OBSERVE = 2
+    LEAVE_OUT = 3
 
 
 @dataclass(frozen=True)

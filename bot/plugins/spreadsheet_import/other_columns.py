@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import islice, pairwise
 
 from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.text import normalise_text
@@ -18,6 +18,7 @@ from bot.plugins.spreadsheet_import.headers import (
     find_filled_key,
     find_header,
     has_known_headings,
+    is_about_another_person,
     is_column_of_contacts,
     is_column_of_people,
 )
@@ -100,38 +101,63 @@ def list_other_columns(
     keys: Mapping[int, str],
     layout: Layout,
     own_numbers: set[int],
+    width: int,
 ) -> list[OtherColumn]:
-    """Return the columns without a key, except the rows' numbers and those that staff left out."""
+    """Return the columns without a key, except the rows' numbers and those that staff left out.
+
+    Among the first `width` columns, one of telephones or addresses needs no heading.
+    """
     corrections = dict(layout.columns)
     titles = dict(enumerate(header.titles[:MAX_COLUMNS], start=1))
+    headings = defaultdict(str, enumerate(header.headings, start=1))
     title_counts: Counter[str] = Counter()
     columns = []
-    for number in sorted({*titles, *own_numbers}):
+    for number in sorted({*titles, *own_numbers, *range(1, min(width, MAX_COLUMNS) + 1)}):
         if number in keys or corrections.get(number) == "":
             continue
         title = normalise_text(titles.get(number, "")[:MAX_TITLE_CHARS])
-        has_people = False
-        has_contacts = False
+        column = OtherColumn(number, title)
         if number not in own_numbers:
-            if _ROW_NUMBER_HEADING.fullmatch(normalise_heading(title)):
+            column = _with_people_and_contacts(column, headings[number], body)
+            if _ROW_NUMBER_HEADING.fullmatch(normalise_heading(title)) and not column.has_contacts:
                 continue
-            cells = [row[number - 1] for _, row in body[:_GLANCED_ROWS] if number <= len(row)]
-            has_people = is_column_of_people(header.headings[number - 1], cells)
-            has_contacts = is_column_of_contacts(header.headings[number - 1], cells)
         title = title or f"#{number}"
         title_counts[fold_spelling(title)] += 1
         if (count := title_counts[fold_spelling(title)]) > 1:
             title = f"{title} ({count})"
-        columns.append(OtherColumn(number, title, has_people, has_contacts=has_contacts))
+        columns.append(replace(column, title=title))
+    return list(_with_owners(columns, keys, headings))
 
+
+def _with_people_and_contacts(
+    column: OtherColumn, heading: str, body: Sequence[Row]
+) -> OtherColumn:
+    """Judge a column by its first filled cells, however far down they are."""
+    all_cells = (row[column.number - 1] for _, row in body if column.number <= len(row))
+    cells = list(islice(filter(None, all_cells), _GLANCED_ROWS))
+    return replace(
+        column,
+        has_people=is_column_of_people(heading, cells),
+        has_contacts=is_column_of_contacts(heading, cells),
+        fills=find_filled_key(heading, cells),
+    )
+
+
+def _with_owners(
+    columns: Sequence[OtherColumn], keys: Mapping[int, str], headings: Mapping[int, str]
+) -> Iterator[OtherColumn]:
+    """Let only the columns of the imported person, and of a second one, fill empty fields."""
     people = [number for number, key in keys.items() if key == "name"][:1]
     people += [column.number for column in columns if column.has_people]
-    headings = dict(enumerate(header.headings, start=1))
-    for index, column in enumerate(columns):
-        if column.has_contacts:
-            fills = find_filled_key(column.number, headings, people)
-            columns[index] = replace(column, fills=fills)
-    return columns
+    second = [column.number for column in columns if column.fills == "name"][:1]
+    second_first = [*second, *(number for number in people if number not in second)]
+    for column in columns:
+        if not column.fills or not is_about_another_person(column.number, people, headings):
+            yield column
+        elif second and not is_about_another_person(column.number, second_first, headings):
+            yield replace(column, is_of_second_person=True)
+        else:
+            yield replace(column, fills="")
 
 
 def list_other_cells(

@@ -7,18 +7,22 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice, zip_longest
 
+from bot.features.people.models import OrganisationStatus
 from bot.features.people.sheet_columns import IDENTITY_COLUMNS, PERSON_COLUMNS
+from bot.lib.parsing.legal_forms import find_legal_form
+from bot.lib.parsing.organisation_lines import is_surely_person
 from bot.lib.parsing.organisation_text import split_enumeration
 from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import join_filled
 from bot.plugins.figures.columns.models import RegisterColumn
-from bot.plugins.spreadsheet_import import lost_tabs, other_columns, pasted
+from bot.plugins.spreadsheet_import import lost_tabs, other_columns, pasted, status_remarks
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt
 from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,
     Header,
     find_header,
+    is_status_heading,
     match_columns,
 )
 from bot.plugins.spreadsheet_import.models import (
@@ -81,7 +85,8 @@ def parse_sheets(
     keys = layout.override(known_keys or match_columns(other_rows, other_header, parser))
 
     body, skipped = _split_rows(rows, header, keys, layout)
-    others = other_columns.list_other_columns(header, body, keys, layout, own_numbers)
+    width = 0 if known_keys else max((len(cells) for _, cells in body), default=0)
+    others = other_columns.list_other_columns(header, body, keys, layout, own_numbers, width)
     skipped_numbers = {number for number, _cells in skipped}
     others = add_stated_units(others, list(sheets)[sheet - 1], rows[:MAX_ROWS], skipped_numbers)
     # Values for participants that the register has need only their numbers.
@@ -99,12 +104,12 @@ def parse_sheets(
     else:
         totals = [number for number, cells in skipped if _is_total(cells, keys)]
         last_total = max(totals, default=0)
-        spare_keys = {column.number: column.fills for column in others}
-        parsed_rows = _parse_rows(keys, spare_keys, body, parser)
+        parsed_rows = _parse_rows(keys, others, body, parser)
         for entry, (_, cells) in zip(parsed_rows, body, strict=True):
             other_cells = other_columns.list_other_cells(cells, others, header)
             is_below_total = body[0][0] < last_total < entry.row
             entries.append(replace(entry, other_cells=other_cells, is_below_total=is_below_total))
+        entries = list(_with_status_remarks(entries, rows, header, keys, layout))
         if known_keys and pasted.REST_COLUMN not in dict(layout.columns):
             entries = list(map(_with_unrecognised_text, entries, body))
     return ParsedList(
@@ -118,7 +123,7 @@ def parse_sheets(
         skipped=_summarise(skipped),
         left_out=[
             *_note_other_sheets(sheets, sheet, parser),
-            *_note_other_people(others),
+            *_note_other_people(others, keys, body),
         ],
         other_columns=others,
         hidden_rows=[number for number, cells in skipped if _is_hidden(cells, keys)],
@@ -134,10 +139,54 @@ def _split_rows(
     for number, cells in rows:
         is_wanted = number > max(header.rows, default=0) and number not in layout.excluded_rows
         if is_wanted and _is_organisation_row(cells, keys, header):
-            body.append((number, cells))
+            body.append((number, _without_repeated_subheading(cells, keys)))
         elif number not in header.rows:
             skipped.append((number, cells))
     return body, skipped
+
+
+def _without_repeated_subheading(
+    cells: tuple[str, ...], keys: Mapping[int, str]
+) -> tuple[str, ...]:
+    """Keep only as the name a text that fills its row, as a merged cell does once it is split."""
+    texts = {cell.strip() for cell in cells if not _LIST_NUMBER.fullmatch(cell.strip())} - {""}
+    if len(texts) != 1 or NAME_COLUMNS.isdisjoint(_extract_values(keys, cells)):
+        return cells
+    [text] = texts
+    if find_legal_form(text) or is_surely_person(text):  # an entrepreneur is her own contact
+        return cells
+    kept = []
+    for number, cell in enumerate(cells, start=1):
+        is_repeat = cell.strip() == text and keys.get(number) not in NAME_COLUMNS
+        kept.append("" if is_repeat else cell)
+    return tuple(kept)
+
+
+def _with_status_remarks(
+    entries: Sequence[Entry],
+    rows: Sequence[Row],
+    header: Header,
+    keys: Mapping[int, str],
+    layout: Layout,
+) -> Iterator[Entry]:
+    """Give each row that may get a vote what other cells, or a subheading, say about that."""
+    cells_by_row = dict(rows)
+    sections = dict(status_remarks.list_sections(rows, entries[0].row))
+    numbers = set(range(1, MAX_COLUMNS + 1)) - dict(layout.columns).keys()
+    numbers -= {number for number, key in keys.items() if key not in {"cluster_role", "role"}}
+    status_keys = {}  # such as staff's own column "Status"
+    for number, title in enumerate(header.titles, start=1):
+        if number in numbers and is_status_heading(title):
+            status_keys[number] = "status"
+    for entry in entries:
+        if entry.values.get("status") == OrganisationStatus.OBSERVES:
+            yield entry
+            continue
+        cells = cells_by_row[entry.row]
+        words = status_remarks.find_remark(cells, header.titles, numbers)
+        if not words and "status" not in entry.values:
+            words = _extract_values(status_keys, cells).get("status", sections.get(entry.row, ""))
+        yield replace(entry, status_words=excerpt(words, MAX_UNREAD_CHARS))
 
 
 def _note_other_sheets(
@@ -155,9 +204,16 @@ def _note_other_sheets(
             yield Note(NoteKind.OTHER_SHEET, values={"cell": title, "short_name": names[-1]})
 
 
-def _note_other_people(columns: Sequence[OtherColumn]) -> Iterator[Note]:
+def _note_other_people(
+    columns: Sequence[OtherColumn], keys: Mapping[int, str], body: Sequence[Row]
+) -> Iterator[Note]:
+    """Yield a note for each further column of people, unless all of them are imported."""
     for column in columns:
-        if column.has_people:
+        if not column.has_people:
+            continue
+        both_keys = {**keys, column.number: "second"}
+        has_both = ({"name", "second"} <= _extract_values(both_keys, row).keys() for _, row in body)
+        if not column.fills or any(has_both):
             yield Note(NoteKind.OTHER_PEOPLE, values={"cell": excerpt(column.title)})
 
 
@@ -238,19 +294,19 @@ def _is_total(cells: Sequence[str], keys: Mapping[int, str]) -> bool:
 
 
 def _parse_rows(
-    keys: Mapping[int, str], spare_keys: Mapping[int, str], body: Sequence[Row], parser: RowParser
+    keys: Mapping[int, str], others: Sequence[OtherColumn], body: Sequence[Row], parser: RowParser
 ) -> Iterator[Entry]:
     """Yield an entry for each row.
 
     A row with only a person continues the organisation above it, as under merged cells. So does
-    one with "the same" for a name. The columns of `spare_keys` fill the fields that stay empty.
+    one with "the same" for a name.
     """
     number_above = 0
     values_above: dict[str, str] = {}
     for number, cells in body:
-        values = _extract_values(keys, cells)
-        for key, cell in _extract_values(spare_keys, cells, separator="; ").items():
-            values.setdefault(key, cell)
+        values = _with_spare_cells(_extract_values(keys, cells), others, cells, parser)
+        if NAME_COLUMNS.isdisjoint(values) and is_placeholder(values.get("status", "")):
+            values.pop("status", None)  # a further person's row may have dashes in the other cells
         is_only_person = not cells[0] and values.keys() <= set(PERSON_COLUMNS)
         is_continuation = is_only_person and number - number_above <= 1
         for key, cell in list(values.items()):
@@ -265,6 +321,26 @@ def _parse_rows(
         yield replace(entry, is_continuation=is_continuation, is_numbered=_has_number(cells))
         number_above = number
         values_above = values
+
+
+def _with_spare_cells(
+    typed: Mapping[str, str], others: Sequence[OtherColumn], cells: Sequence[str], parser: RowParser
+) -> dict[str, str]:
+    """Fill a row's empty fields from further columns. One that names nobody takes a second person.
+
+    A contact that gives way to another stays behind it in the cell, so that the preview shows it.
+    """
+    own_keys = {each.number: each.fills for each in others if not each.is_of_second_person}
+    second_keys = {each.number: each.fills for each in others if each.is_of_second_person}
+    values = dict(typed)
+    for key, cell in _extract_values(own_keys, cells, separator="; ").items():
+        if key not in values or not parser.can_read(key, values[key]):
+            values[key] = join_filled("; ", (cell, values.get(key)))
+    second = _extract_values(second_keys, cells, separator="; ")
+    if "name" in second and "name" not in values:
+        for key, cell in second.items():
+            values[key] = join_filled("; ", (cell, values.get(key)))
+    return values
 
 
 def _has_number(cells: Sequence[str]) -> bool:
@@ -296,8 +372,10 @@ def _extract_values(
 
 
 def _is_blank(key: str, cell: str) -> bool:
-    """Return whether a cell has no value. For a status or a role, even "no" may be one."""
-    if key in {"status", "role"} and cell.strip(" -–—"):
+    """Return whether a cell has no value. Even "no" may be a role, and a dash a status."""
+    if key == "status":
+        return not cell.strip()
+    if key == "role" and cell.strip(" -–—"):
         return False
     return is_placeholder(cell)
 

@@ -30,16 +30,20 @@ from bot.plugins.spreadsheet_import.reading.sheets import (
     UnreadableSpreadsheetError,
     read_sheets,
 )
+from bot.plugins.spreadsheet_import.status_remarks import split_status
 from bot.plugins.spreadsheet_import.vocabulary import (
     DITTO_MARKS,
     DITTO_WORDS,
     LIST_TITLE_WORDS,
 )
 
-_LINE_COLUMNS = ("short_name", "inn", "ogrn", "kpp", "name", "position", "phone", "email", "rest")
-LINE_KEYS = dict(enumerate(_LINE_COLUMNS[:-1], start=1))
+_LINE_COLUMNS = (
+    *("short_name", "inn", "ogrn", "kpp", "name", "position", "phone", "email"),
+    *("rest", "status"),
+)
+LINE_KEYS = {number: key for number, key in enumerate(_LINE_COLUMNS, start=1) if key != "rest"}
 """The keys of the columns of `split_lines`. One more holds whatever was not recognised."""
-REST_COLUMN = len(_LINE_COLUMNS)
+REST_COLUMN = _LINE_COLUMNS.index("rest") + 1
 """The number of that column."""
 
 _NumberedRow = tuple[int, dict[str, str]]
@@ -120,6 +124,9 @@ def split_lines(text: str) -> list[Row]:
     organisation_lacks_person = False
     for (number, raw_line), (_, next_line) in pairwise([*lines, (0, "")]):
         line = LIST_MARKER.sub("", raw_line).strip().rstrip(",;")
+        status = ""
+        if not _TITLE.search(line):
+            line, status = split_status(line)
         line = unbracket_people(line)
         parts = list(split_line(line))
         keys = {key for key, _ in parts}
@@ -143,6 +150,8 @@ def split_lines(text: str) -> list[Row]:
                 organisation_lacks_person = is_bare and shapes.looks_like_organisation(first_text)
             _add_parts(rows, number, _without_unclear_contacts(_with_one_word_name(parts)))
             has_begun = True
+        if status and has_begun:
+            _add_parts(rows, number, [("status", status)])
     return [(number, _to_cells(row)) for number, row in rows]
 
 

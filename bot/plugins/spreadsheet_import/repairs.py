@@ -12,7 +12,7 @@ from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.people import AND
 from bot.plugins.spreadsheet_import.vocabulary import FORMULA_ERRORS, PLACEHOLDERS
 
-_SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
+_SCIENTIFIC_NOTATION = re.compile(r"-?[0-9](?:[.,][0-9]+E\+?|E\+)[0-9]+", re.IGNORECASE)
 _FORMULA_ERROR = re.compile(FORMULA_ERRORS)
 _FORMULA_ESCAPE = re.compile("^'(?=[=+@-])")
 """The apostrophe that stops a CSV cell from being treated as a formula."""

@@ -28,7 +28,7 @@ from bot.features.people.organisations import rules as organisation_rules
 from bot.features.people.organisations.sameness import Match, OrganisationIndex, Reason, Traces
 from bot.features.people.sheet_columns import ORGANISATION_COLUMNS
 from bot.lib.parsing.legal_forms import find_legal_form
-from bot.lib.parsing.text_folding import fold_words
+from bot.lib.parsing.text_folding import fold_case, fold_words
 from bot.plugins.spreadsheet_import.doubtful_rows import find_doubtful_names
 from bot.plugins.spreadsheet_import.models import (
     NAME_COLUMNS,
@@ -39,6 +39,7 @@ from bot.plugins.spreadsheet_import.models import (
     ImportTask,
     Note,
     NoteKind,
+    StatusAnswer,
 )
 from bot.plugins.spreadsheet_import.own_columns.models import ColumnsPlan
 
@@ -46,6 +47,8 @@ _LISTED_FIELDS = ("name", "position", "phone", "email")
 _MAX_QUOTED_ROW_CHARS = 300
 _ROW_KEYS = ("short_name", "inn", "ogrn", "email")
 """The values of a row that was left out, by which it is later found on a card."""
+ALL_NEW = 0
+"""Stands for the digest of the question whether all the new organisations are observers."""
 
 
 @dataclass(frozen=True)
@@ -241,6 +244,19 @@ class ErasureQuestion:
     is_added: bool
 
 
+@dataclass
+class StatusQuestion:
+    """What a list's words about some new organisations mean. The import waits for the answer."""
+
+    words: str
+    """As the list has them; "" for the public authorities, of whose vote it says nothing."""
+    digest: int
+    """A short number that stands for the question in a button and in the stored answers."""
+    answer: StatusAnswer | None
+    names: list[str] = field(default_factory=list)
+    """The organisations that it is about."""
+
+
 @dataclass(frozen=True)
 class Plan:
     """What importing a list would do."""
@@ -253,9 +269,16 @@ class Plan:
     sameness_questions: Sequence[SamenessQuestion]
     doubtful_rows: Sequence[DoubtfulRow] = ()
     erasure_questions: Sequence[ErasureQuestion] = ()
+    status_questions: Sequence[StatusQuestion] = ()
+    are_all_observers: bool = False
+    """Whether staff said that none of the new organisations votes."""
     left_out: Sequence[Note] = ()
     """The sheets and columns that are not read, although they have participants or people."""
     columns: ColumnsPlan = field(default_factory=ColumnsPlan)
+
+    @property
+    def unanswered_statuses(self) -> list[StatusQuestion]:
+        return [question for question in self.status_questions if question.answer is None]
 
     @property
     def unread_rows(self) -> list[tuple[int, Note]]:
@@ -312,6 +335,7 @@ class Plan:
                 (person.details, person.role, person.is_shared_mailbox) for person in plan.people
             ]
             changes.append((stored_id, plan.organisation.details, plan.organisation.status, people))
+        changes += [question.digest for question in self.unanswered_statuses]
         changes += [question.address for question in self.questions if question.is_passed]
         for column in self.columns.new_columns:
             changes.append((column.name, column.kind, column.unit, column.is_yearly))
@@ -347,16 +371,20 @@ def plan_import(
     register: Register,
     shared_mailboxes: Mapping[str, int],
     same_organisations: Mapping[str, bool] = {},
+    status_answers: Mapping[str, int] = {},
 ) -> Plan:
     """Return what importing the entries would do.
 
     Args:
         shared_mailboxes: Staff's `AddressAnswer` by lower-case address; the others get a default.
         same_organisations: Their answers to the other questions, by the digest of each.
+        status_answers: Their `StatusAnswer` by the digest of a `StatusQuestion`, or by ALL_NEW.
     """
     grouping = _Grouping(register, same_organisations)
     grouping.add_rows(entries)
     plans = sorted(grouping.plans.values(), key=lambda plan: plan.rows[0].row)
+    statuses = _Statuses(status_answers)
+    plans = statuses.settle(plans)
     ended = defaultdict(list)
     for listing in register.ended:
         ended[listing.organisation_id].append(listing)
@@ -382,9 +410,7 @@ def plan_import(
     for plan in plans:
         _apply_answers(plan, questions, register.holders)
         _assign_roles(plan)
-        if not plan.stored:
-            _apply_defaults(plan)
-    skipped = sorted(grouping.skipped, key=lambda pair: pair[0])
+    skipped = sorted([*grouping.skipped, *statuses.skipped], key=lambda pair: pair[0])
     return Plan(
         plans,
         skipped,
@@ -392,7 +418,66 @@ def plan_import(
         list(grouping.questions.values()),
         grouping.doubtful_rows,
         list(erasure_questions.values()),
+        list(statuses.questions.values()),
+        statuses.are_all_observers,
     )
+
+
+class _Statuses:
+    """Gives new organisations their statuses, and asks where the list leaves a doubt."""
+
+    def __init__(self, answers: Mapping[str, int]) -> None:
+        self.questions: dict[int, StatusQuestion] = {}
+        self.skipped: list[tuple[int, Note]] = []
+        self.are_all_observers = answers.get(str(ALL_NEW)) == StatusAnswer.OBSERVE
+        self._answers = answers
+
+    def settle(self, plans: Sequence[OrganisationPlan]) -> list[OrganisationPlan]:
+        """Set each new one's legal form and status, and return those that are not left out."""
+        kept = {}
+        for plan in plans:
+            if plan.stored or self._settle_new(plan):
+                kept[plan.organisation.id] = plan
+        left_out_ids = {plan.organisation.id for plan in plans} - kept.keys()
+        for plan in kept.values():
+            if plan.possible_duplicate_of in left_out_ids:
+                plan.possible_duplicate_of = None
+            if plan.possible_duplicate_of:
+                plan.organisation = replace(plan.organisation, status=OrganisationStatus.OBSERVES)
+        return list(kept.values())
+
+    def _settle_new(self, plan: OrganisationPlan) -> bool:
+        """Return False if staff leave the organisation out."""
+        details = _with_inferred_legal_form(plan.organisation.details)
+        stated = [row.values["status"] for row in plan.rows if "status" in row.values]
+        words = next((row.status_words for row in plan.rows if row.status_words), "")
+        status = organisation_rules.default_status(details.cluster_role)
+        if stated:
+            status = OrganisationStatus(stated[0])
+        is_authority = details.legal_form == organisation_rules.AUTHORITY
+        if words or (is_authority and not stated and status is OrganisationStatus.VOTES):
+            answer = self._ask(words, details.short_name)
+            if answer is StatusAnswer.LEAVE_OUT:
+                note = Note(NoteKind.EXCLUDED, values={"cell": details.short_name})
+                self.skipped += [(row.row, note) for row in plan.rows]
+                return False
+            status = OrganisationStatus.OBSERVES
+            if answer is StatusAnswer.VOTE:
+                status = OrganisationStatus.VOTES
+        if self.are_all_observers:
+            status = OrganisationStatus.OBSERVES
+        plan.organisation = replace(plan.organisation, details=details, status=status)
+        return True
+
+    def _ask(self, words: str, name: str) -> StatusAnswer | None:
+        """Add an organisation to the question about these words, and return the answer in force."""
+        digest = to_digest(f"status {fold_case(words)}")
+        given = self._answers.get(str(digest))
+        answer = next((each for each in StatusAnswer if each == given), None)
+        if self.are_all_observers and answer is not StatusAnswer.LEAVE_OUT:
+            answer = StatusAnswer.OBSERVE
+        self.questions.setdefault(digest, StatusQuestion(words, digest, answer)).names.append(name)
+        return answer
 
 
 def _ask_about_erasure(
@@ -651,8 +736,9 @@ def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails)
     for column in ORGANISATION_COLUMNS:
         if column not in NAME_COLUMNS:
             plan.note_kept(entry.row, column, getattr(known, column), getattr(details, column))
-    if plan.stored:
-        plan.note_kept(entry.row, "status", plan.stored.status, entry.values.get("status"))
+    if plan.stored and "status" in entry.values:
+        status = entry.status_words or entry.values["status"]
+        plan.note_kept(entry.row, "status", plan.stored.status, status)
     filled = organisation_rules.fill_missing(known, details)
     plan.organisation = replace(plan.organisation, details=filled)
 
@@ -665,19 +751,6 @@ def _with_inferred_legal_form(details: OrganisationDetails) -> OrganisationDetai
         return replace(details, legal_form=organisation_rules.ENTREPRENEUR)
     form = find_legal_form(details.short_name) or find_legal_form(details.full_name)
     return replace(details, legal_form=form or None)
-
-
-def _apply_defaults(plan: OrganisationPlan) -> None:
-    """Give a new organisation the legal form and status that the preview shows for it."""
-    details = _with_inferred_legal_form(plan.organisation.details)
-    status = organisation_rules.default_status(details.cluster_role)
-    for row in plan.rows:
-        if "status" in row.values:
-            status = OrganisationStatus(row.values["status"])
-            break
-    if plan.possible_duplicate_of:
-        status = OrganisationStatus.OBSERVES
-    plan.organisation = replace(plan.organisation, details=details, status=status)
 
 
 def _plan_person(

@@ -119,7 +119,11 @@ def make_plan(context: Context, pending: Import) -> Plan:
     if parsed.other_columns:
         entries = rules.name_by_numbers(entries, register.organisations)
     plan = rules.plan_import(
-        entries, register, pending.shared_mailboxes, pending.same_organisations
+        entries,
+        register,
+        pending.shared_mailboxes,
+        pending.same_organisations,
+        pending.layout.column_answers,
     )
     erased_people.drop_personal_cells(plan)
     names = {organisation.name for organisation in register.organisations}

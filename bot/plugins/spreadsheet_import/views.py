@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TypeVar
@@ -44,6 +44,7 @@ from bot.framework.screen import (
 from bot.lib.parsing.text import join_filled
 from bot.plugins.spreadsheet_import.callbacks import (
     AnswerAboutAddress,
+    AnswerAboutColumn,
     AnswerAboutOrganisation,
     ChangeImportLayout,
     ConfirmImport,
@@ -60,12 +61,14 @@ from bot.plugins.spreadsheet_import.models import (
     Note,
     NoteKind,
     ParsedList,
+    StatusAnswer,
 )
 from bot.plugins.spreadsheet_import.own_columns import views as column_views
 from bot.plugins.spreadsheet_import.own_columns.models import UnreadValue
 from bot.plugins.spreadsheet_import.pasted import join_messages, split_table
 from bot.plugins.spreadsheet_import.reading.sheets import UnreadableReason
 from bot.plugins.spreadsheet_import.rules import (
+    ALL_NEW,
     AddressQuestion,
     DoubtfulRow,
     ErasureQuestion,
@@ -73,6 +76,7 @@ from bot.plugins.spreadsheet_import.rules import (
     PersonPlan,
     Plan,
     SamenessQuestion,
+    StatusQuestion,
 )
 
 T = TypeVar("T")
@@ -90,6 +94,17 @@ _FAULT_TEXT_KEYS: dict[str, tuple[str, str]] = {
     Fault.LOST: ("import-unreadable-lost", "import-unreadable-lost-body"),
 }
 """What is wrong with a list, and what to do about it."""
+_STATUS_LABELS = {
+    StatusAnswer.VOTE: Text("import-make-voters"),
+    StatusAnswer.OBSERVE: Text("import-make-observers"),
+    StatusAnswer.LEAVE_OUT: Text("import-make-left-out"),
+}
+_STATUS_STATES = {
+    None: Text("import-status-unanswered"),
+    StatusAnswer.VOTE: Text("import-status-votes"),
+    StatusAnswer.OBSERVE: Text("import-status-observes"),
+    StatusAnswer.LEAVE_OUT: Text("import-status-left-out"),
+}
 _NOTE_TEXT_KEYS = {
     NoteKind.READ_AS: "import-note-read-as",
     NoteKind.FORMULA: "import-note-formula",
@@ -197,15 +212,24 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
 
     names = {planned.organisation.id: planned.organisation.name for planned in plan.organisations}
 
+    undecided = {name for question in plan.unanswered_statuses for name in question.names}
+
     buttons: list[Button | None] = []
     summary = Text("import-nothing-new")
     if plan.has_effect or plan.columns.unanswered:
         summary = Text("import-what-follows")
-    if plan.has_effect:
+    if plan.unanswered_statuses:
+        summary = Text("import-answer-statuses")
+    elif plan.has_effect:
         confirm = ConfirmImport(pending.id, plan.fingerprint)
         buttons.append(Button(Text("import-confirm"), confirm).as_primary())
     import_without = _import_without_columns_button(pending, plan)
-    buttons += [_layout_button(pending), import_without, _discard_button(pending)]
+    buttons += [
+        _layout_button(pending),
+        import_without,
+        _all_observers_button(pending, plan),
+        _discard_button(pending),
+    ]
 
     figures = [
         _new_organisations_figure(plan),
@@ -226,6 +250,9 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     blocks.append(column_views.new_columns_callout(plan.columns, import_without))
     questions = Group(
         _questions_table(
+            plan.status_questions, partial(_status_row, pending, plan), Text("import-statuses")
+        ),
+        _questions_table(
             plan.erasure_questions, partial(_erasure_row, pending), Text("import-erased")
         ),
         _questions_table(
@@ -243,7 +270,11 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
         Table(skipped_unasked, lambda pair: Row(note_text(*pair)), caption=Text("import-skipped")),
         Table(unchanged_with_notes, _organisation_row, caption=Text("import-unchanged")),
         Table(plan.completed, _organisation_row, caption=Text("import-completed")),
-        Table(new_with_notes_first, _organisation_row, caption=Text("import-new")),
+        Table(
+            new_with_notes_first,
+            partial(_organisation_row, undecided=undecided),
+            caption=Text("import-new"),
+        ),
     ]
     source = ShowImport(pending.id)
     return screen(*blocks, samples, buttons=buttons, source=source, text_input=_more_lines(pending))
@@ -262,10 +293,20 @@ def _list_skipped(pending: Import, parsed: ParsedList, plan: Plan) -> list[tuple
 
 def _import_without_columns_button(pending: Import, plan: Plan) -> Button | None:
     shorter_plan = plan.without_new_columns()
-    if not (plan.columns.new_columns and shorter_plan.has_effect):
+    if plan.unanswered_statuses or not (plan.columns.new_columns and shorter_plan.has_effect):
         return None
     confirm = ConfirmImport(pending.id, shorter_plan.fingerprint)
     return Button(Text("import-confirm-without-columns"), confirm)
+
+
+def _all_observers_button(pending: Import, plan: Plan) -> Button | None:
+    """Offer to make all the new organisations observers, or to take that back."""
+    if plan.are_all_observers:
+        return Button(Text("import-not-all-observers"), AnswerAboutColumn(pending.id, ALL_NEW, 0))
+    if not (plan.unanswered_statuses or any(each.organisation.votes for each in plan.new)):
+        return None
+    answer = AnswerAboutColumn(pending.id, ALL_NEW, int(StatusAnswer.OBSERVE))
+    return Button(Text("import-all-observers"), answer)
 
 
 def _unread_row(names: Mapping[int, str], unread: UnreadValue) -> Row:
@@ -297,6 +338,8 @@ def result_screen(plan: Plan, unwelcomed_count: int, task_count: int) -> Screen:
 
 def _new_organisations_figure(plan: Plan) -> Figure:
     total = len(plan.new)
+    if plan.unanswered_statuses:
+        return Figure(Text("import-count-new"), total)
     voting_count = sum(planned.organisation.votes for planned in plan.new)
     return Figure(Text("import-count-new"), total, note=describe_votes(voting_count, total))
 
@@ -311,7 +354,8 @@ def _describe_new_votes(plan: Plan) -> list[Text]:
     without_role_count = 0
     for planned in plan.new:
         role = planned.organisation.details.cluster_role
-        has_status = any("status" in row.values for row in planned.rows)
+        has_status = any("status" in row.values or row.status_words for row in planned.rows)
+        has_status |= planned.organisation.details.legal_form == "authority"  # she was asked
         if planned.organisation.votes and role == "authority":
             authorities.append(planned.organisation.name)
         elif planned.organisation.votes and not (role or has_status):
@@ -338,6 +382,7 @@ def _list_warnings(plan: Plan) -> list[Text]:
         warnings.append(Text.of("import-unread", count=unread_count))
     warnings += [note_text(0, note) for note in plan.left_out[:_MAX_LISTED]]
     questions = [
+        *plan.unanswered_statuses,
         *plan.columns.unanswered,
         *plan.erasure_questions,
         *plan.doubtful_rows,
@@ -378,6 +423,17 @@ def _describe_layout(parsed: ParsedList, own_labels: Mapping[int, Text]) -> tupl
     return Group(*blocks, NotInChat(table), ChatOnly(meanings)), ChatOnly(Folded(samples))
 
 
+def describe_columns(parsed: ParsedList) -> Text | None:
+    """Say in one paragraph which columns are taken for the built-in ones."""
+    meanings = []
+    for column in parsed.columns:
+        if column.key:
+            meanings.append(
+                Text.of("import-column", title=column.title, meaning=heading(column.key))
+            )
+    return joined(*meanings)
+
+
 def _run_titles_together(rows: Sequence[Row]) -> Table[int]:
     """Write the columns' meanings as paragraphs: a line for each would fill a phone's screen."""
     titles = [row.title for row in rows]
@@ -399,6 +455,23 @@ def _join_first(texts: Sequence[str]) -> str:
 def _questions_table(questions: Sequence[T], to_row: Callable[[T], Row], caption: Text) -> Table[T]:
     """Return a list that numbers several questions, so that a button says which it answers."""
     return Table(questions, to_row, caption=caption, is_numbered=len(questions) > 1)
+
+
+def _status_row(pending: Import, plan: Plan, question: StatusQuestion) -> Row:
+    """Name those of whom the list says the same, and offer the answers that are not in force."""
+    title = Text("import-status-authorities")
+    if question.words:
+        title = Text.of("import-status-words", words=question.words)
+    labels = dict(_STATUS_LABELS)
+    if plan.are_all_observers:
+        del labels[StatusAnswer.VOTE]
+    buttons = []
+    for answer, label in labels.items():
+        if answer is not question.answer:
+            callback = AnswerAboutColumn(pending.id, question.digest, int(answer))
+            buttons.append(Button(label, callback))
+    names = _join_first(question.names)
+    return Row(title, [names, _STATUS_STATES[question.answer]], buttons=buttons)
 
 
 def _doubtful_row(pending: Import, row: DoubtfulRow) -> Row:
@@ -484,11 +557,11 @@ def _question_row(pending: Import, question: AddressQuestion) -> Row:
     )
 
 
-def _organisation_row(plan: OrganisationPlan) -> Row:
+def _organisation_row(plan: OrganisationPlan, undecided: Collection[str] = ()) -> Row:
     organisation = plan.organisation
     inn = inn_text(organisation)
     status = None
-    if plan.stored is None:
+    if plan.stored is None and organisation.name not in undecided:
         status = cell_text("status", organisation.status)
     title = Text.of("import-organisation", name=organisation.name, inn=inn, status=status)
     details = list(_describe_changes(plan))

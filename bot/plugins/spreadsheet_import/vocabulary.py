@@ -34,7 +34,33 @@ PARTICIPANT_IN_HEADINGS = (
 JOB_TITLE_HEADINGS = ("директор", "director", "ceo")
 """The headings that are just as likely to be a value in the column of positions."""
 
+STATUS_HEADINGS = (
+    # "(Current) status", "state", "type", "kind", "form" or "category" of a participant, of
+    # membership or in the cluster; "membership"; "right to vote", "votes", "voting".
+    r"(?:текущий )?(?:статус|состояние)(?: (?:участ|член|организаци|компани|предприяти)\w*)?"
+    r"(?: (?:в )?кластер[ае])?|(?:тип|вид|форма|категория) (?:участия|членства)"
+    r"|(?:членство|участие)(?: в кластере)?|(?:право голоса|голосует|голосование)(?: .*)?"
+    r"|(?:(?:current|member|membership|participant|participation|voting) )?status"
+    r"|membership(?: type| category| class| level)?|(?:type|class) of membership|votes|voting"
+    r"|voting (?:rights?|member)(?: .*)?|right to vote"
+)
+"""A pattern for the whole headings of a column of statuses, whatever words stand in it."""
+
 # Cells
+
+STATUS_WORDS = (
+    # Observer; with or without a vote, (does not) vote, advisory vote; associate or honorary
+    # member, former member, candidate for membership.
+    r"наблюдател(?:ь|и|я|ей|ем)|(?:без|с) (?:прав\w+ )?голос\w+|(?:не )?голосу[ею]т"
+    r"|(?:с )?(?:правом )?совещательн\w+ голос\w*"
+    r"|(?:ассоциированн|поч[её]тн|бывш)\w+ (?:член|участник)\w*|кандидаты? в (?:члены|участники)"
+    # Expelled, dropped out, left, suspended, wound up; the date of expulsion or of leaving.
+    r"|исключ[её]н(?:[аоы]|ные)?|выбы(?:л[аои]?|вшие)|выш(?:ел|л[аои])"
+    r"|(?:членство )?приостановлен\w*|ликвидирован\w*|дата (?:исключения|выхода|выбытия)"
+    r"|observers?|non-?voting|no vote|with(?:out)? a vote|(?:associate|honorary|former) members?"
+    r"|resigned|expelled|suspended|withdrawn|lapsed|inactive|dissolved|(?:former|left)$"
+)
+"""A pattern for the words that speak of an organisation's vote or membership wherever they are."""
 
 VOTING_SYNONYMS = (
     *("да", "голосует", "голосующий", "участник", "участник кластера", "член", "член кластера"),

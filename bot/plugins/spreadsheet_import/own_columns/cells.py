@@ -16,7 +16,12 @@ from bot.plugins.figures.columns.models import CellValue, ColumnKind, RegisterCo
 from bot.plugins.figures.vocabulary.quantities import NO_WORDS, UNKNOWN_WORDS, YES_WORDS
 from bot.plugins.spreadsheet_import.models import CellType, OtherCell
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnHeading, starts_with_unit
-from bot.plugins.spreadsheet_import.repairs import is_formula_error, is_placeholder, unwrap_cell
+from bot.plugins.spreadsheet_import.repairs import (
+    is_formula_error,
+    is_placeholder,
+    is_scientific_notation,
+    unwrap_cell,
+)
 from bot.plugins.spreadsheet_import.vocabulary import (
     AMOUNT_WORDS,
     IDENTIFIER_WORDS,
@@ -32,6 +37,10 @@ _IDENTIFIER_HEADING = re.compile(rf"\b(?:{IDENTIFIER_WORDS})\b")
 _AMOUNT_HEADING = re.compile(rf"\b(?:{AMOUNT_WORDS})")
 _YEAR_HEADING = re.compile(rf"\b(?:{YEAR_HEADING_WORDS})\b")
 _TWO_READINGS = re.compile(r"(?<![\d.,])[1-9]\d{0,2}(?P<mark>[.,])\d{3}(?![\d.,])")
+_DIGITS = re.compile(r"\d[\d.,]*\d")
+_GROUPED = re.compile(
+    r"[1-9]\d{0,2}(?P<mark>[.,])\d{3}(?:(?P=mark)\d{3})*(?:(?!(?P=mark))[.,]\d+)?"
+)
 _MAX_SHARE = 10
 """The number from which nobody takes a cell for a percentage that is stored as a share."""
 
@@ -105,12 +114,30 @@ def find_common_unit(cells: Sequence[OtherCell]) -> str | None:
     return None
 
 
+def find_thousands_marks(cells: Sequence[OtherCell]) -> set[str]:
+    """Return "," if a column has "1,250,000" or "1,250.5" and nothing like "12,5"; so too "."."""
+    grouping = set()
+    other = set()
+    for cell in cells:
+        digits = _DIGITS.search(cell.text)
+        if cell.type != CellType.TEXT or digits is None or _TWO_READINGS.fullmatch(digits[0]):
+            continue
+        marks = {".", ","}.intersection(digits[0])
+        if grouped := _GROUPED.fullmatch(digits[0]):
+            grouping.add(grouped["mark"])
+            marks.remove(grouped["mark"])
+        other |= marks
+    return grouping - other
+
+
 def _fold(cell: OtherCell) -> str:
     return fold_case(cell.text).rstrip(".!")
 
 
 def _find_unit(text: str) -> str | None:
     """Return the unit of a figure, "" for a bare number, and None if the text is no figure."""
+    if is_scientific_notation(text):
+        return ""
     figure = _FIGURE.fullmatch(quantities.brackets_to_minus(text))
     if figure is None:
         return None
@@ -154,7 +181,8 @@ def read_cell(cell: OtherCell, column: RegisterColumn) -> CellValue | None:
     if is_formula_error(cell.text):
         raise UnreadableCellError("formula")
     is_long = len(cell.text.lstrip("0")) > quantities.MAX_DIGITS and cell.text.isdecimal()
-    if is_long and cell.type != CellType.TEXT:
+    is_rounded = column.kind is ColumnKind.NUMBER and is_scientific_notation(cell.text)
+    if is_rounded or (is_long and cell.type != CellType.TEXT):
         raise UnreadableCellError("rounded")
     if column.kind is not ColumnKind.NUMBER or cell.type == CellType.TEXT:
         return _read_text(cell.text, column)

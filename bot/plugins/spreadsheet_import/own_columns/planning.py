@@ -59,7 +59,7 @@ def plan_values(
         if participant.id not in listed_ids:
             unlisted_ids_by_name[participant.name].append(participant.id)
 
-    planner = _Planner(stored, answers)
+    planner = _Planner(stored, answers, _find_thousands_marks(organisations))
     for plan in organisations:
         namesake_ids = []
         if len(plan.rows) > 1:
@@ -71,6 +71,16 @@ def plan_values(
     return ColumnsPlan(
         offers, questions, planner.changes, planner.unread, planner.kept_count, far_off
     )
+
+
+def _find_thousands_marks(organisations: Sequence[OrganisationPlan]) -> dict[int, set[str]]:
+    """Return the marks that divide thousands, by the number of the sheet's column."""
+    by_column = defaultdict(list)
+    for plan in organisations:
+        for entry in plan.rows:
+            for cell in entry.other_cells:
+                by_column[cell.column].append(cell)
+    return {number: cells.find_thousands_marks(each) for number, each in by_column.items()}
 
 
 def _list_far_off(
@@ -110,13 +120,19 @@ def _collect_cells(plan: OrganisationPlan, offers: Sequence[Offer]) -> dict[Cell
 
 
 class _Planner:
-    def __init__(self, stored: Mapping[CellKey, Cell], answers: Mapping[str, int]) -> None:
+    def __init__(
+        self,
+        stored: Mapping[CellKey, Cell],
+        answers: Mapping[str, int],
+        thousands_marks: Mapping[int, set[str]],
+    ) -> None:
         self.changes: list[ValueChange] = []
         self.unread: list[UnreadValue] = []
         self.questions: dict[int, ReadingQuestion] = {}
         self.kept_count = 0
         self._values = {key: cell.value for key, cell in stored.items()}
         self._answers = answers
+        self._thousands_marks = thousands_marks
 
     def add(self, key: CellKey, found: Sequence[_Found], namesake_ids: Sequence[int]) -> None:
         """Plan one value from the cells that an organisation's rows have for it.
@@ -172,6 +188,8 @@ class _Planner:
         """Add the question about a doubtful number, and return the reading that staff chose."""
         if not error.readings:
             raise error
+        if error.spelling in self._thousands_marks[found.cell.column]:
+            return error.readings[0]
         digest = to_digest(f"{found.source.number} {found.source.title} {error.spelling}")
         answer = self._answers.get(str(digest))
         title = found.source.title

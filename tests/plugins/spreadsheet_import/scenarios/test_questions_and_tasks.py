@@ -122,7 +122,8 @@ async def test_each_of_many_doubtful_rows_can_be_answered_in_the_chat(cluster: W
 
 
 async def test_an_unanswered_match_observes_until_its_task_is_done(cluster: World) -> None:
-    preview = await paste_list(cluster, "АО «Вектор-Бест»\nВектор\nМинпромторг НСО")
+    await paste_list(cluster, "АО «Вектор-Бест»\nВектор\nМинпромторг НСО")
+    preview = await cluster.presses(ORGANISER, ru("import-make-voters"))
     assert "2 с правом голоса и 1 наблюдатель" in preview
     await cluster.presses(ORGANISER, ru("import-confirm"))
     assert "возможно, одна организация" in await cluster.presses(ORGANISER, ru("menu-tasks"))

@@ -133,7 +133,7 @@ async def test_statuses_roles_and_bad_rows(cluster: World) -> None:
         "Строка 8: 5499000025 — нет названия организации",
     ):
         assert finding in preview
-    await cluster.presses(ORGANISER, ru("import-confirm"))
+    await cluster.presses(ORGANISER, ru("import-make-voters"), ru("import-confirm"))
     assert cluster.labels(ORGANISER)[0] == ru("not-joined")
     statuses = await cluster.rows("SELECT status FROM organisations ORDER BY id")
     assert statuses == [("votes",), ("votes",), ("observes",)]
@@ -224,7 +224,7 @@ async def test_a_known_address_passes_to_a_successor(cluster: World, firm: str) 
 async def test_export_round_trips_without_changes(cluster: World) -> None:
     formula = "=cmd|' /C calc'!A0"
     await admit_organisation(cluster, users.participant(2))
-    await import_list(cluster, f"{SHARED}\nМинистерство науки, a@example.org")
+    await import_list(cluster, f"{SHARED}\nМинистерство науки, a@example.org, голосует")
     await import_list(cluster, make_xlsx(("Название",), (formula,)))
     await change_status(cluster, "Министерство", OrganisationStatus.OBSERVES)
     await cluster.says(ORGANISER, "/participants")

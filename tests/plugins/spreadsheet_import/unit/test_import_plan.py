@@ -168,9 +168,12 @@ def test_an_organisers_address_is_never_shared() -> None:
     ],
 )
 def test_a_name_gives_a_legal_form_but_no_role_or_status(name: str, is_authority: bool) -> None:
-    added = plan(row(name)).new[0].organisation
+    result = plan(row(name))
+    added = result.new[0].organisation
     assert (added.details.legal_form == "authority") is is_authority
-    assert (added.details.cluster_role, added.status) == (None, "votes")
+    assert added.details.cluster_role is None
+    assert bool(result.unanswered_statuses) is is_authority
+    assert added.votes is not is_authority
 
 
 def unread(column: str, **values: str) -> Note:

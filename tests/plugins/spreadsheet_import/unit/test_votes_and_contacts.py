@@ -1,0 +1,120 @@
+"""What a list says about votes is followed or asked about, and its contacts are not lost."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.plugins.spreadsheet_import.models import NoteKind, StatusAnswer
+from bot.plugins.spreadsheet_import.rules import Register, plan_import
+from tests.plugins.spreadsheet_import.unit.test_doubtful_lists import to_plan, voters
+from tests.plugins.spreadsheet_import.unit.test_spreadsheet_parser import (
+    names,
+    parse_lines,
+    paste,
+)
+
+LAD = "ООО «Лад»"
+YUG = "АО «Юг»"
+PHONE = "+79131112233"
+OTHER_PHONE = "+79134445566"
+
+
+@pytest.mark.parametrize(
+    ("heading", "first", "second"),
+    [
+        ("Статус", "действующий", "исключен"),
+        ("Статус участника", "в силе", "на паузе"),
+        ("Членство", "полное", "неполное"),
+        ("Право голоса (да/нет)", "+", "-"),
+        ("Status", "Active", "Resigned"),
+        ("Membership type", "Gold", "Friend"),
+    ],
+)
+def test_each_unknown_status_is_asked_about_once(heading: str, first: str, second: str) -> None:
+    parsed = parse_lines(
+        f"Название;{heading}", f"{LAD};{first}", f"АО «Обь»;{first.upper()}", f"{YUG};{second}"
+    )
+    plan = to_plan(parsed)
+    asked = [(each.words, each.names) for each in plan.unanswered_statuses]
+    assert asked == [(first, [LAD, "АО «Обь»"]), (second, [YUG])]
+    assert voters(plan) == []
+
+    one, other = (str(each.digest) for each in plan.status_questions)
+    answers = {one: StatusAnswer.VOTE, other: StatusAnswer.LEAVE_OUT}
+    plan = plan_import(parsed.entries, Register(), {}, {}, answers)
+    assert [each.organisation.status for each in plan.new] == ["votes", "votes"]
+    assert [row for row, _note in plan.skipped] == [4]
+
+
+@pytest.mark.parametrize(
+    ("text", "asked"),
+    [
+        (f"{LAD}\n{YUG}, наблюдатель", []),
+        (f"{LAD}\n{YUG} (наблюдатель)", []),
+        (f"{LAD}\n{YUG} - Observer", []),
+        (f"{LAD}\n{YUG} — Ким Олег, без права голоса, kim@yug.ru", []),
+        (f"{LAD}\n{YUG} — Ким Олег, исключен", ["исключен"]),
+        (f"{LAD}\n{YUG}, kim@yug.ru, Resigned", ["Resigned"]),
+        (f"Наблюдатели:\n{YUG}\nУчастники:\n{LAD}", ["Наблюдатели"]),
+        (f"Название\tФИО\n{LAD}\tЛи Ян\nВыбывшие\t\n{YUG}\tКим Олег", ["Выбывшие"]),
+        (f"Название\tФИО\n{LAD}\tЛи Ян\n{YUG} (наблюдатель)\tКим Олег", []),
+        (f"Название\tПримечание\n{LAD}\tзвонить утром\n{YUG}\tвышло в мае", ["вышло в мае"]),
+        (f"Название\tНаблюдатель\n{LAD}\tнет\n{YUG}\tда", ["Наблюдатель: да"]),
+        (f"Название\tРоль\n{LAD}\tнаука\n{YUG}\tнаблюдатель", ["наблюдатель"]),
+        (f"Название\tГолос\tСтатус\n{LAD}\tда\tв силе\n{YUG}\tда\tисключен", ["исключен"]),
+    ],
+)
+def test_a_status_counts_wherever_it_stands(text: str, asked: list[str]) -> None:
+    plan = to_plan(paste(text))
+    assert sorted(each.organisation.name for each in plan.new) == [YUG, LAD]
+    assert voters(plan) == [LAD]
+    assert [each.words for each in plan.unanswered_statuses] == asked
+
+
+def test_a_status_word_in_a_name_or_a_position_is_no_status() -> None:
+    text = "Observer Media Ltd\nООО «Наблюдатель»\nAcme Ltd, Bob Ray, former CEO, b@acme.com"
+    assert len(voters(to_plan(paste(text)))) == 3
+
+
+def test_a_subheading_that_fills_its_row_is_asked_about() -> None:
+    parsed = parse_lines("Название;ФИО;Почта", "Оптика;Оптика;Оптика", f"{LAD};Ли Ян;li@lad.ru")
+    plan = to_plan(parsed)
+    assert voters(plan) == [LAD]
+    assert [row.name for row in plan.doubtful_rows] == ["Оптика"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "column", "expected"),
+    [
+        (("Название;Телефон;Сотовый", f"Лад;{PHONE};", f"Юг;;{OTHER_PHONE}"), "phone", OTHER_PHONE),
+        (("Название;Телефон;Телефон 2", f"Юг;12;{OTHER_PHONE}"), "phone", OTHER_PHONE),
+        (("Название;Почта;Запасная", "Лад;a@lad.ru;", "Юг;;b@yug.ru"), "email", "b@yug.ru"),
+        ((f"{LAD};a@lad.ru;", f"{YUG};;b@yug.ru"), "email", "b@yug.ru"),
+        (("Название;Почта;Почта 2", *["Лад;a@lad.ru;"] * 70, "Юг;;b@yug.ru"), "email", "b@yug.ru"),
+        (("Название;Телефон;Факс", f"Лад;{PHONE};", f"Юг;;{OTHER_PHONE}"), "phone", None),
+    ],
+)
+def test_a_further_column_of_contacts_stands_in(
+    lines: tuple[str, ...], column: str, expected: str | None
+) -> None:
+    assert parse_lines(*lines).entries[-1].values.get(column) == expected
+
+
+def test_the_director_is_listed_where_no_contact_person_is() -> None:
+    parsed = parse_lines(
+        "Название;Руководитель;Телефон;Контактное лицо;Телефон",
+        f"Лад;Ким Олег;{PHONE};;",
+        f"Юг;Ли Ян;{PHONE};Цой Анна;",
+        f"Обь;Пак Иван;{PHONE};;{OTHER_PHONE}",
+    )
+    people = [(each.values["name"], each.values.get("phone")) for each in parsed.entries]
+    assert people == [("Ким Олег", PHONE), ("Цой Анна", None), ("Пак Иван", PHONE)]
+    assert parsed.entries[-1].notes[-1].values["cell"] == OTHER_PHONE
+    assert [note.key for note in parsed.left_out] == [NoteKind.OTHER_PEOPLE]
+
+
+def test_no_column_is_called_left_out_if_all_its_people_are_listed() -> None:
+    parsed = parse_lines("Название;Директор;Контактное лицо", "Лад;Ким Олег;", "Юг;;Цой Анна")
+    assert names(parsed) == ["Лад", "Юг"]
+    assert [each.values["name"] for each in parsed.entries] == ["Ким Олег", "Цой Анна"]
+    assert not parsed.left_out
