@@ -61,7 +61,7 @@ ROUTE_GRANTS = {
 
 KNOWN_GAPS = {
     route: {"import-changed", "import-gone", "button-expired"}
-    for route in ("AnswerAboutAddress", "ConfirmImport", "DiscardImport")
+    for route in ("AnswerAboutAddress", "AnswerAboutColumn", "ConfirmImport", "DiscardImport")
 }
 """A preview is not redrawn. Like a form's review, it is checked when it is answered."""
 
