@@ -24,6 +24,7 @@ from bot.features.meetings.forms import EDITED_FORM as EDITED_MEETING_FORM
 from bot.features.meetings.forms import MEETING_FORM
 from bot.features.polls.forms import POLL_FORM
 from bot.features.roadmap.rows import read_rows
+from bot.framework.forms.checked_reading import read_checked
 from bot.framework.forms.engine import ParseContext
 from bot.lib.parsing.sentences import Reading
 
@@ -33,8 +34,8 @@ ASKED = "asked, with her words and without an offer"
 
 
 def _read_with(form: Any, answers: dict[str, str], text: str) -> Reading:
-    reading: Reading = form.read(None, text, ParseContext(answers, NOW))
-    return reading
+    no_request: Any = None
+    return read_checked(no_request, form, text, ParseContext(answers, NOW), NOW)
 
 
 _MOVED = {

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
+from datetime import datetime
 from html import escape
 
 from bot.features.absentee import cards, forms, guide, overview, review, services, views
@@ -163,12 +164,14 @@ def _hand_over_to_poll(request: Request, draft: Draft, kind: str) -> Screen | No
     if button is None:
         return None
     typed = [draft.answers.get(key, "") for key in (ballot_forms.QUESTION, ballot_forms.OPTIONS)]
-    texts = [html for html, _written_at in list_texts(draft.answers)]
-    html = "\n\n".join(texts) or escape("\n".join(typed).strip(), quote=False)
+    texts = list_texts(draft.answers)
+    written_at = min((datetime.fromisoformat(at) for _html, at in texts), default=request.now)
+    html = "\n\n".join(html for html, _at in texts)
+    html = html or escape("\n".join(typed).strip(), quote=False)
     if html:
         poll = Draft(POLL_FORM.name, answers={POLL_KIND: kind.removesuffix("_poll")})
         step = open_form_to_read(
-            request, poll, RichText(html, draft.answers[forms.FILES]), request.now
+            request, poll, RichText(html, draft.answers[forms.FILES]), written_at
         )
         request.store.typed_messages.move_between_drafts(request.actor.id, draft, poll)
     else:

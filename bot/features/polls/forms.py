@@ -31,6 +31,7 @@ from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, by_channel, joined, lines
 from bot.lib.parsing.choices import ChoiceKeys, read_choice, read_date_poll
+from bot.lib.parsing.date_checks import complete_lines
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
 from bot.lib.parsing.sentences import Reading, list_unused
@@ -160,9 +161,10 @@ def _parse_options(text: str, context: ParseContext) -> str:
 def _parse_dates(text: str, context: ParseContext) -> str:
     """Read future dates. One that the poll already has is accepted even if it has passed."""
     current = context.answers.get(DATES, "").splitlines()
-    titles = []
-    for line in _split_titles(DATES, text, context):
-        titles += [line] if line in current else _parse_line_of_dates(line, context.now)
+    typed = _split_titles(DATES, text, context)
+    titles = [line for line in typed if line in current]
+    for line in complete_lines([line for line in typed if line not in current]):
+        titles += _parse_line_of_dates(line, context.now)
     return _join_titles(rules.sort_dates(titles))
 
 
@@ -247,6 +249,7 @@ POLL_FORM = Form(
             _parse_dates,
             when=_asks_for_dates,
             widget=Widget.TEXTAREA,
+            is_dated_list=True,
             display=_display_dates,
             suggest=partial(_explain_editing, DATES),
             tell=Tell.ALWAYS,

@@ -343,7 +343,11 @@ ITEM_FORM = Form(
     "action_item",
     (
         Question(
-            TEXT, _parse_text_or_rows, widget=Widget.TEXTAREA, prompt_key=lambda _: "action_rows"
+            TEXT,
+            _parse_text_or_rows,
+            widget=Widget.TEXTAREA,
+            is_dated_list=True,
+            prompt_key=lambda _: "action_rows",
         ),
         _unless_list(replace(_OWNER_QUESTION, default=AssigneeKind.NOBODY.value)),
         *map(_unless_list, _DETAIL_QUESTIONS),

@@ -230,6 +230,8 @@ class Question:
     """The message that stands for an empty answer. It must say so if a value is then assumed."""
     input_kind: InputKind = InputKind.TEXT
     widget: Widget = Widget.LINE
+    is_dated_list: bool = False
+    """Whether each line of its text has a date, as in a poll on dates or a pasted plan."""
     file_extensions: tuple[str, ...] = ()
     """The accepted file name extensions, with the dot."""
     max_page_chars: int = MAX_MESSAGE_UTF16_UNITS
@@ -299,6 +301,10 @@ class Question:
     def list_choices(self, answers: Answers) -> list[str]:
         withdrawn = set(self.former_choices) - {answers.get(self.key, "")}
         return [choice for choice in self.choices if choice not in withdrawn]
+
+    @property
+    def has_dates(self) -> bool:
+        return self.is_dated_list or self.widget in {Widget.DATE, Widget.DATETIME}
 
     @property
     def is_picker(self) -> bool:

@@ -21,6 +21,7 @@ from bot.framework.forms.engine import (
 )
 from bot.framework.request import Context, Request
 from bot.framework.screen import Markup, Text, by_channel, date_with_weekday
+from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.moves import read_move, split_move
@@ -43,6 +44,8 @@ NOW = "now"
 END_OF_WORKING_DAY = time(18)
 """The time of a deadline for which only a day is given."""
 
+AGREED_AT_KEY = "agreed_at"
+"""An entry of a draft, not a question: the time of the meeting that set its deadlines."""
 _BEFORE_DEADLINE = re.compile(rf"(?i)^(?:(?:{LIMIT}|{UNTIL}):? )+")
 """Matches the start of "no later than Friday", which as a deadline says no more than "Friday"."""
 
@@ -328,9 +331,15 @@ def _display_deadline(value: str) -> Text:
 
 
 def parse_future_date_answer(text: str, context: ParseContext) -> str:
-    """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
+    """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later.
+
+    What was agreed earlier (`AGREED_AT_KEY`) counts from then, but for "today" and "tomorrow".
+    """
     text = _BEFORE_DEADLINE.sub("", text)
-    return parse_future_date(text, context.now, _zone(context)).isoformat()
+    start = context.now
+    if AGREED_AT_KEY in context.answers and "shift" not in tokenise(text):
+        start = min(start, datetime.fromisoformat(context.answers[AGREED_AT_KEY]))
+    return parse_future_date(text, start, _zone(context)).isoformat()
 
 
 def past_date_question(key: str) -> Question:

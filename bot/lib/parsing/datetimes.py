@@ -9,6 +9,7 @@ from calendar import monthrange
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta, timezone, tzinfo
+from typing import cast
 from zoneinfo import ZoneInfo
 
 from bot.lib.parsing.date_tokens import tokenise
@@ -31,7 +32,7 @@ from bot.lib.vocabulary.dates import (
     Week,
 )
 
-_MAX_INPUT_CHARS = 100
+MAX_DATE_CHARS = 100
 _TWO_DIGIT_MAX_YEARS_AHEAD = 30
 _MIN_YEAR = 1900
 _MAX_YEARS_AHEAD = 10
@@ -110,7 +111,7 @@ def parse_future_datetime(
         Refusal: If the text is unrecognised, ambiguous, in the past or has no time. Any suggestion
             is valid input, such as "05.07.2016 14:00".
     """
-    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    cleaned = parse_line(text, limit=MAX_DATE_CHARS)
     tokens = tokenise(cleaned)
     phrase = DatePhrase(tokens, now.astimezone(zone), zone, parse_time_of_day(tokens))
     if _is_minutes_from_now(tokens):
@@ -141,7 +142,7 @@ def parse_period(
     Raises:
         Refusal: As `parse_future_datetime` does, and if the end is not later on the same day.
     """
-    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    cleaned = parse_line(text, limit=MAX_DATE_CHARS)
     tokens = tokenise(cleaned)
     phrase = DatePhrase(
         tokens,
@@ -213,7 +214,7 @@ def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
         Refusal: If the text is unrecognised, ambiguous, in the past or includes a time. Any
             suggestion is valid input, such as "05.07.2016".
     """
-    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    cleaned = parse_line(text, limit=MAX_DATE_CHARS)
     phrase = DatePhrase(tokenise(cleaned), now.astimezone(zone), zone, date_only=True)
     if "period" in phrase.tokens:
         day = _resolve_end_of_period(phrase)
@@ -248,7 +249,7 @@ def parse_past_date(text: str, now: datetime, zone: ZoneInfo) -> date:
         Refusal: If the text is unrecognised, ambiguous, in the future or includes a time. Any
             suggestion is valid input.
     """
-    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    cleaned = parse_line(text, limit=MAX_DATE_CHARS)
     phrase = DatePhrase(tokenise(cleaned), now.astimezone(zone), zone, date_only=True, is_past=True)
     day = _resolve_day_alone(phrase, if_unread=Refusal("date-past-day-shape", typed=cleaned))
     if day > phrase.today:
@@ -356,6 +357,20 @@ def resolve_date(phrase: DatePhrase) -> date | None:
         resolved = _resolve_day_and_month(phrase, int(tokens["day"]), _parse_month(tokens))
     _check_weekday(phrase, resolved)
     return resolved
+
+
+def list_possible_days(tokens: Mapping[str, str], now: datetime) -> list[date]:
+    """Return the days, past ones too, that a phrase can mean at a time in the cluster's zone."""
+    if _is_minutes_from_now(tokens):
+        return []
+    try:
+        zone = cast("ZoneInfo", now.tzinfo)
+        day = resolve_date(DatePhrase(tokens, now, zone, parse_time_of_day(tokens)))
+    except Refusal as refusal:
+        if refusal.key != "date-two":
+            return []
+        return [cast("date", refusal.details[name]) for name in ("date", "other")]
+    return [day] if day else []
 
 
 def _parse_month(tokens: Mapping[str, str]) -> int:

@@ -197,6 +197,8 @@ def _is_in_remark(each: DateWords) -> bool:
     following = [word for word in list_content_words(after) if word in each.sentence.rest]
     if is_target or (is_move and each.is_limit):
         return False
+    if each.previous and says(rf"^(?:{words.WHICH})\b", each.clause):
+        return True
     if says(f"^(?:{words.UNSUITABLE})$", " ".join(following)):
         return True
     leading = [] if is_move or each.before.endswith(":") else list_content_words(each.clause)

@@ -192,6 +192,12 @@ DAY_ORDINAL_STEMS = _expand_synonyms(
 """The days of a month in words. One of TENS may stand before them."""
 
 TENS = _expand_synonyms({"двадцать|twenty": 20, "тридцать|thirty": 30})
+CLOCK_WORDS = (
+    {f"{stem}ь": number for stem, number in DAY_ORDINAL_STEMS.items() if stem.endswith("надцат")}
+    | TENS
+    | _expand_synonyms({"fifteen": 15, "сорок|forty": 40, "пятьдесят|fifty": 50})
+)
+"""The larger numbers of «в шестнадцать сорок» and "at ten thirty"."""
 
 PARTS_OF_DAY = _expand_synonyms(
     {
@@ -250,10 +256,11 @@ AT_AFTER_YEAR = "в"
 THIS_OR_NEXT = "этой|следующей|след|будущей|this|next"
 """The entries of WEEK_QUALIFIERS that can stand before WEEK."""
 WEEK = "неделе|week"
+LOCAL_TIME = "время местное|по местному(?: времени)?|местного времени|local time"
 PADDING = (
     r"начало|starting|(?:дата|время|когда|date|time|when) ?(?=:)|давай(?:те)?|let'?s say|how about"
     r"|ровно|sharp|примерно|ориентировочно|включительно|each|as well|also|тоже|также"
-    r"|время местное|по местному(?: времени)?|местного времени|local time"
+    rf"|{LOCAL_TIME}"
 )
 """Labels and words that change no date: "start", "let us", "sharp", "inclusive", "local time"."""
 ZONE_TIME = "время|времени|time"

@@ -30,6 +30,8 @@ from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.permissions import is_outsider
 from bot.framework.request import Request
 from bot.framework.screen import Screen
+from bot.lib.parsing.date_checks import fix_days
+from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
 from bot.lib.refusal import Refusal
 from bot.runtime.file_quota import remaining_bytes
@@ -187,14 +189,17 @@ def _read_whole_message(
     else:
         html, files = sanitise_html(event.caption), (event,)
     is_choice = resolve_answer(request, question, draft, strip_html(html)) in question.choices
-    if not html or is_choice or not reading.is_more_than_answer(request, form, draft, html):
+    if not html or is_choice:
+        return None
+    written_at = event.written_at or request.now
+    if not reading.is_more_than_answer(request, form, draft, html, written_at):
         return None
     for file in files:
         check_file(file, ())
         queue_download(request, file, owner_id=request.actor.id)
     references = " ".join(file.reference for file in files)
     draft = reading.add_files(form, draft, references, request.local_now)
-    draft = reading.add_text(request, form, draft, html, event.written_at or request.now)
+    draft = reading.add_text(request, form, draft, html, written_at)
     return save_and_show_step(request, draft)
 
 
@@ -225,6 +230,8 @@ def _apply_at_review(request: Request, event: TextMessage, form: Form, draft: Dr
     if text_question and not form.is_edit:
         return _continue_text(request, form, draft, text_question, event.html)
     text = write_out_links(event.text, event.html)
+    if tokenise(text):
+        text = _count_from_its_day(request, event, text)
     if form.has_single_question:
         return handle_answer(request, draft, text)
     return corrections.ask_which_answer(request, draft, text)
@@ -318,7 +325,7 @@ def _answer_question(
         case TextMessage() if input_kind is InputKind.FORMATTED:
             return handle_answer(request, draft, event.html)
         case TextMessage() if input_kind is not InputKind.FILE:
-            return handle_answer(request, draft, _to_plain_answer(event, question))
+            return handle_answer(request, draft, _to_plain_answer(request, event, question))
         case FileMessage() as file if input_kind is InputKind.FILE:
             check_file(file, question.file_extensions)
             queue_download(request, file, owner_id=request.actor.id)
@@ -328,10 +335,17 @@ def _answer_question(
     raise WrongKindError(_wrong_input_key(question))
 
 
-def _to_plain_answer(event: TextMessage, question: Question) -> str:
+def _to_plain_answer(request: Request, event: TextMessage, question: Question) -> str:
+    text = event.text
     if question.widget in _FREE_TEXT_WIDGETS:
-        return write_out_links(event.text, event.html)
-    return event.text
+        text = write_out_links(event.text, event.html)
+    return _count_from_its_day(request, event, text) if question.has_dates else text
+
+
+def _count_from_its_day(request: Request, event: TextMessage, text: str) -> str:
+    """Write out the days of a forward, whose "tomorrow" counts from the day it was written."""
+    written_at = (event.written_at or request.now).astimezone(request.app.zone)
+    return fix_days(text, written_at, request.local_now)
 
 
 def write_out_links(text: str, html: str) -> str:

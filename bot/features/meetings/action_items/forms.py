@@ -40,6 +40,6 @@ def is_published_at_once(request: Request, draft: Draft) -> bool:
 
 PASTE_FORM = Form(
     "action_items",
-    (Question(LINES, _normalise_lines, widget=Widget.TEXTAREA),),
+    (Question(LINES, _normalise_lines, widget=Widget.TEXTAREA, is_dated_list=True),),
     is_reviewed_if=is_published_at_once,
 )

@@ -22,6 +22,7 @@ from bot.features.roadmap.services import create
 from bot.features.roadmap.views import item_line, item_table
 from bot.framework.feature import MenuSection
 from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.questions import AGREED_AT_KEY
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.menu import list_tabs
@@ -111,8 +112,12 @@ def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
 
 
 def _check_may_add(request: Request, agenda_item: AgendaItem) -> Answers:
-    request.store.meetings.get(agenda_item.meeting_id).check_is_not_cancelled()
-    return {}
+    """Return the draft's first entries: a deadline such as "in 2 weeks" counts from the meeting."""
+    meeting = request.store.meetings.get(agenda_item.meeting_id)
+    meeting.check_is_not_cancelled()
+    if meeting.is_remote:
+        return {}
+    return {AGREED_AT_KEY: meeting.starts_at.isoformat()}
 
 
 def _add(request: Request, agenda_item: AgendaItem, item: ActionItem) -> Screen:

@@ -275,6 +275,7 @@ def _is_in_remark(each: DateWords, start: Sequence[DateWords]) -> bool:
     dates = start[0].sentence.dates
     if each in dates:
         is_lead = dates.index(each) < dates.index(start[0]) and not is_filler(clause)
+        is_lead &= bool(each.rest_of_clause) or not says(EVENT, each.clause)
         return is_lead and "day" in start[0].tokens and "day" not in each.tokens
     return len(list_content_words(clause)) > 1 or says(EVENT, each.clause)
 

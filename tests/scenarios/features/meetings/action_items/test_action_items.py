@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
+
 import pytest
 
 from bot.features.assembly import callbacks
@@ -12,6 +14,7 @@ from bot.features.roadmap.models import ActionItemStage
 from bot.features.roadmap.views import status
 from bot.framework.i18n import Language
 from bot.framework.request import Request
+from storage.sql import from_micros
 from tests.support.labels import has_text, ru
 from tests.support.steps.assembly import add_body, add_meeting
 from tests.support.steps.callbacks import press
@@ -103,6 +106,16 @@ async def test_only_the_person_is_told_of_their_item(cluster: World) -> None:
     assert "Вам дано поручение" in paragraph
     assert "подготовить устав" in await cluster.says(HEAD, "/desk")
     assert "Поручения" in await download_personal_data(cluster, HEAD)
+
+
+async def test_deadlines_that_are_entered_later_count_from_the_meeting(cluster: World) -> None:
+    [(starts_at,)] = await cluster.rows("SELECT starts_at FROM meetings")
+    held_on = from_micros(starts_at).date()
+    await wait(cluster, days=(held_on - cluster.clock.now().date()).days + 7)
+    passed = held_on + timedelta(days=2)
+    await paste(cluster, f"Обь-Имплант — справка — {passed}\nОбь-Имплант — смета — через 2 недели")
+    rows = await cluster.rows("SELECT due FROM action_items ORDER BY id")
+    assert rows == [(str(passed),), (str(held_on + timedelta(weeks=2)),)]
 
 
 async def test_an_organiser_without_an_organisation_can_be_an_assignee(cluster: World) -> None:

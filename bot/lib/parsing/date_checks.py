@@ -1,0 +1,253 @@
+"""What the whole of a message says about each of its dates (product rule 6).
+
+A reader looks at one date at a time. These checks look at all of them: the zone of her hours, the
+months that she names, the words that put an hour in doubt, and the day on which she wrote.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, time
+from typing import cast
+from zoneinfo import ZoneInfo
+
+from bot.lib.parsing.date_tokens import any_of, tokenise
+from bot.lib.parsing.datetimes import list_possible_days, refusal_with_suggestion
+from bot.lib.parsing.sentences import (
+    DateWords,
+    is_filler,
+    is_only_about_answers,
+    is_quoted,
+    list_dates,
+    says,
+    search,
+    split_clauses,
+    split_lines,
+    to_sentences,
+)
+from bot.lib.parsing.spoken_dates import (
+    is_in_unknown_zone,
+    lend_month,
+    list_later_months,
+    resolve,
+    split_choice_of_dates,
+)
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary import dates as date_words
+from bot.lib.vocabulary import reading as words
+
+_NUMBER = any_of([*date_words.NUMBER_WORDS.keys() - {"a", "an"}, *date_words.CLOCK_WORDS])
+_MORE_OF_HOUR = rf"^(?:\d\d?|{_NUMBER}|{words.PART_OF_HOUR})\b(?! (?:{words.COUNTED_THINGS}))"
+_ZONE = rf"\b(?:(?:utc|gmt|{date_words.MOSCOW}) ?[+-]\d\d?|utc|gmt|{any_of(date_words.ZONES)})\b"
+_WHOLE_HOURS_FROM_UTC = r"^(?:[+-](?:\d(?::00)?|(?:0\d|1[0-2])(?::?00)?)|z)$"
+_LOCAL = "local"
+_UNKNOWN = "unknown"
+
+
+@dataclass(frozen=True)
+class MessageDates:
+    """The dates of a message, and the zone of their hours."""
+
+    dates: Sequence[DateWords]
+    zone: str
+    """The one zone that she names, as `tokenise` reads it: "msk" or "utc+7". Otherwise ""."""
+    hour_doubt: str
+    """A sentence after which no hour is certain, such as "at 10 7" or "Times are in PST"."""
+
+    def find_doubt(self, answer: str, now: datetime) -> str:
+        """Return her words that disagree with what was read, which has a date on each line."""
+        for line in answer.splitlines():
+            tokens = tokenise(line)
+            if self.hour_doubt and "time" in tokens:
+                return self.hour_doubt
+            if not {"day", "month", "year"} <= tokens.keys():
+                continue  # it is still in her words, which the question's parser checks
+            if lone_day := self._find_day_out_of_month(tokens):
+                return lone_day.sentence.typed
+            if other_weekday := self._find_other_weekday(tokens, now):
+                return other_weekday.text
+        return ""
+
+    def _find_other_weekday(self, tokens: dict[str, str], now: datetime) -> DateWords | None:
+        """Return "Wednesday 9 March" if that day was read, although it is a Tuesday."""
+        days = list_possible_days(tokens, now)
+        for each in self.dates:
+            if {"weekday", "date"} <= each.tokens.keys() and not each.is_denied:
+                is_read = days and days == list_possible_days(tokenise(each.tokens["date"]), now)
+                if is_read and not list_possible_days(each.tokens, now):
+                    return each
+        return None
+
+    def _find_day_out_of_month(self, tokens: dict[str, str]) -> DateWords | None:
+        """Return "the 9th" if it was read as 9 February, although she speaks only of March."""
+        for index, each in enumerate(self.dates):
+            if int(each.tokens.get("number", 0)) == int(tokens["day"]):
+                others = [*self.dates[:index], *list_later_months(each, self.dates)]
+                months = {other.month for other in others if other.month and not other.is_denied}
+                if months and int(tokens["month"]) not in months:
+                    return each
+        return None
+
+    def to_her_clock(self, now: datetime) -> datetime:
+        """Return `now` in her zone, but within the same day: "tomorrow" stays the cluster's."""
+        if not self.zone:
+            return now
+        zone = _to_zone_info(self.zone)
+        first = datetime.combine(now.date(), time.min, zone)
+        last = datetime.combine(now.date(), time.max, zone)
+        return min(max(first, now.astimezone(zone)), last)
+
+    def complete(self, line: str) -> str:
+        """Give a line's dates the month and the zone that she names elsewhere.
+
+        The zone is added only to a line that has nothing but dates.
+        """
+        sentences = split_choice_of_dates([line])
+        dates = list_dates(sentences)
+        if not any(each.month for each in dates):
+            own_texts = {each.text for each in dates}
+            lenders = [each for each in self.dates if _may_lend_month(each)]
+            for each in [each for each in lenders if each.text in own_texts]:
+                line = line.replace(each.text, lend_month(each, lenders), 1)
+        kinds = {kind for each in dates for kind in each.tokens}
+        is_only_dates = all(is_filler(each.prose) for each in sentences)
+        if self.zone and is_only_dates and "time" in kinds and "zone" not in kinds:
+            return f"{line} {self.zone}"
+        return line
+
+    def is_zone_note(self, line: str) -> bool:
+        """Return whether a line only names the zone that has been applied."""
+        return bool(self.zone) and all(map(_name_zone_in_clause, filter(None, split_clauses(line))))
+
+
+def _may_lend_month(each: DateWords) -> bool:
+    return not (each.is_denied or is_only_about_answers(each.clause))
+
+
+def survey_dates(text: str) -> MessageDates:
+    """Find the dates of a message and the zone that it names, beside an hour or by itself."""
+    sentences = to_sentences(line for line in split_lines(text) if not is_quoted(line))
+    dates = list_dates(sentences)
+    hours = [each for each in dates if each.has_hour and not _restates_hour(each)]
+    zones = {_find_zone_of_hour(each): each.sentence for each in hours}
+    has_hour_without_zone = zones.pop("", None) is not None
+    for sentence in sentences if hours else ():
+        notes = filter(None, map(_name_zone_in_clause, split_clauses(sentence.prose)))
+        zones |= dict.fromkeys(notes, sentence)
+    doubts = [each.sentence for each in hours if _is_cut_short(each)]
+    if _UNKNOWN in zones or (len(zones) > 1 and has_hour_without_zone):
+        doubts += zones.values()
+    zone = ""
+    if len(zones) == 1:
+        zone = "".join(zones.keys() - {_LOCAL, _UNKNOWN})
+    return MessageDates(dates, zone, "".join(each.typed for each in doubts[:1]))
+
+
+def _restates_hour(each: DateWords) -> bool:
+    """Return True for the second hour of "11:00 (7:00 MSK)" and "11:00 MSK / 8:00 UTC"."""
+    follows_hour = each.previous is not None and each.previous.has_hour and not each.has_day
+    return follows_hour and (each.text.startswith("(") or each.before == "/")
+
+
+def _is_cut_short(hour: DateWords) -> bool:
+    """Return whether a number that was not read follows a whole hour: «в десять ноль пять»."""
+    is_whole = not hour.tokens.keys() & {"minute", "end_minute"}
+    is_last = says(rf"(?:\d|{_NUMBER}|{date_words.O_CLOCK})$", hour.text)
+    return is_whole and is_last and says(_MORE_OF_HOUR, hour.after)
+
+
+def _find_zone_of_hour(hour: DateWords) -> str:
+    """Return its zone, or "". The city of "11:00 London" may be the place, and is none."""
+    if "zone" in hour.tokens:
+        return "" if says(r"^\w{5,}$", hour.tokens["zone"]) else _name_zone(hour.tokens["zone"])
+    if says(date_words.LOCAL_TIME, hour.text):
+        return _LOCAL
+    return _UNKNOWN if is_in_unknown_zone(hour) else ""
+
+
+def _name_zone_in_clause(clause: str) -> str:
+    """Return the zone of a clause such as "All times are Moscow time" or «мск», or ""."""
+    if zone := search(_ZONE, clause):
+        is_alone = says(rf"^(?:{date_words.MOSCOW}|utc|gmt)\S*$", clause)
+        if is_alone or says(words.ZONE_NOTE, clause.replace(zone[0], "@")):
+            return _name_zone(zone[0])
+    return _UNKNOWN if says(words.OTHER_ZONE_NOTE, clause) else ""
+
+
+def _name_zone(typed: str) -> str:
+    """Return one name for all the words of a zone, so that «мск» and «по Москве» are the same."""
+    tokens = tokenise(typed)
+    if "place" in tokens:
+        zone = date_words.ZONES[tokens["place"]]
+        return next(name for name, each in date_words.ZONES.items() if each == zone)
+    offset = tokens.get("offset", "z")
+    if not says(_WHOLE_HOURS_FROM_UTC, offset):
+        return _UNKNOWN
+    hours = int(offset.replace("z", "0").partition(":")[0][:3])
+    return f"utc{hours:+}"
+
+
+def _to_zone_info(name: str) -> ZoneInfo:
+    if name in date_words.ZONES:
+        return ZoneInfo(date_words.ZONES[name])
+    return ZoneInfo(f"Etc/GMT{-int(name.removeprefix('utc')):+}")  # these have the opposite sign
+
+
+def complete_lines(lines: Sequence[str]) -> list[str]:
+    """Give each line of a list of dates the zone and the month that another line names.
+
+    A line that only names the zone is left out.
+
+    Raises:
+        Refusal: If an hour or its zone is unclear.
+    """
+    message = survey_dates("\n".join(lines))
+    if message.hour_doubt:
+        raise Refusal("date-shape", typed=message.hour_doubt)
+    return [message.complete(line) for line in lines if not message.is_zone_note(line)]
+
+
+# A text that was written on an earlier day
+
+
+def fix_days(text: str, written_at: datetime, now: datetime) -> str:
+    """Write out each day that means another one now: "by tomorrow" becomes "by 31.01.2027"."""
+    if written_at.date() == now.date():
+        return text
+
+    def fix(cell: re.Match[str]) -> str:
+        fixed = ""
+        rest = " ".join(cell[0].split())
+        for each in list_dates(to_sentences([rest])):
+            before, _date, rest = rest.partition(each.text)
+            fixed += before + _fix_day(each, written_at, now)
+        return fixed + rest
+
+    return re.sub(r"\S+(?:[^\S\t\n]\S+)*", fix, text)
+
+
+def _fix_day(each: DateWords, written_at: datetime, now: datetime) -> str:
+    """Words with two meanings, such as "next Friday", give both days, and so are asked about."""
+    days = list_possible_days(each.tokens, written_at)
+    if not days or days == list_possible_days(each.tokens, now):
+        return each.text
+    lead = cast("re.Match[str]", search(rf"^\W*(?:(?:{date_words.BEFORE_DATE}) )?", each.text))[0]
+    end = cast("re.Match[str]", search(r"\W*$", each.text))[0]
+    hour = each.tokens.get("time", "")
+    others = [each.tokens.get(kind, "") for kind in ("part", "length", "zone")]
+    parts = [" / ".join(f"{day:%d.%m.%Y}" for day in days), hour]
+    parts += [other for other in others if other not in hour]
+    return lead + " ".join(filter(None, parts)) + end
+
+
+def check_not_passed(text: str, written_at: datetime, now: datetime) -> None:
+    """Raise Refusal if a date was still ahead when she wrote it, but has passed since."""
+    for reading in resolve(text, written_at)[0][:1]:
+        if not resolve(reading, now)[0]:
+            day = datetime.strptime(reading[:10], "%d.%m.%Y").date()  # noqa: DTZ007 - only a day
+            if day < now.date():
+                raise refusal_with_suggestion("date-day-passed", None, date=day)
+            at = datetime.combine(day, time.fromisoformat(reading[11:16]), now.tzinfo)
+            raise refusal_with_suggestion("date-passed", None, at=at)
