@@ -160,6 +160,15 @@ class OutboxBacklog:
     """When the next one becomes due."""
 
 
+@dataclass(frozen=True)
+class _Lane:
+    """A part of the queue within which each person's messages keep their order."""
+
+    priority: Priority
+    subject_type: str = ""
+    """If not empty, it has only the messages about records of this type."""
+
+
 class NewMessage(TypedDict):
     """A message to queue. For the fields, see `Notification` in bot/framework/request.py."""
 
@@ -263,6 +272,7 @@ class OutboxRepository(Repository):
         is_idle: bool = True,
         routing: ChannelRouting = ChannelRouting(),
         prepare: MessagePreparer = lambda message: message.body,
+        first_types: Sequence[str] = (),
     ) -> list[Delivery]:
         """Mark the next due messages as being sent, record an attempt each, and return them.
 
@@ -278,13 +288,15 @@ class OutboxRepository(Repository):
                 waits for that, and so do those behind it.
             routing: The channel to claim for.
             prepare: Returns the current body of a message, or None to drop it.
+            first_types: The types of record whose broadcasts overtake all other broadcasts.
         """
         self._sql.change("expire_deliveries", now=now)
         claimed: list[Delivery] = []
-        for priority in (Priority.DIRECT, Priority.BROADCAST):
+        first_lanes = [_Lane(Priority.BROADCAST, name) for name in first_types]
+        for lane in (_Lane(Priority.DIRECT), *first_lanes, _Lane(Priority.BROADCAST)):
             busy_chats = set(skip_chats) | {delivery.chat_id for delivery in claimed}
             candidates = self._list_sendable(
-                priority, busy_chats, now, prepare, limit=limit - len(claimed), routing=routing
+                lane, busy_chats, now, prepare, limit=limit - len(claimed), routing=routing
             )
             for row, body in candidates:
                 is_suspect = row["crash_count"] >= CRASHES_BEFORE_SUSPECT
@@ -297,7 +309,7 @@ class OutboxRepository(Repository):
 
     def _list_sendable(
         self,
-        priority: Priority,
+        lane: _Lane,
         skip_chats: Collection[int],
         now: datetime,
         prepare: MessagePreparer,
@@ -305,12 +317,13 @@ class OutboxRepository(Repository):
         limit: int,
         routing: ChannelRouting,
     ) -> list[tuple[Row, str]]:
-        """Return (row, body to send) for the next messages of one priority.
+        """Return (row, body to send) for the next messages of one lane.
 
         Giving up a message may uncover the same person's next one, so the query is then repeated.
         """
         params = {
-            "priority": priority,
+            "priority": lane.priority,
+            "only_type": lane.subject_type,
             "now": now,
             "skip_chats": json.dumps([str(chat_id) for chat_id in skip_chats]),
             "min_crashes": CRASHES_BEFORE_SUSPECT,

@@ -21,5 +21,12 @@ class RateLimitRepository(Repository):
         params = {"kind": kind, "hash": address_hash, "now": now}
         return int(self._sql.value("count_rate_limit_events", **params))
 
+    def count_expiring(self, kind: str, key: str, *, after: datetime, until: datetime) -> int:
+        params = {"kind": kind, "hash": key, "after": after, "until": until}
+        return int(self._sql.value("count_expiring_rate_limit_events", **params))
+
+    def delete_latest(self, kind: str, key: str) -> None:
+        self._sql.change("delete_latest_rate_limit_event", kind=kind, hash=key)
+
     def delete_expired(self, now: datetime) -> None:
         self._sql.change("delete_expired_rate_limit_events", now=now)

@@ -18,9 +18,9 @@ from bot.channels.email.channel import EmailChannel, Mailer
 from bot.channels.email.imap import ImapClient
 from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
 from bot.channels.email.mime import split_sender
+from bot.channels.email.paced_mailer import PacedMailer
 from bot.channels.email.parser import parse_in_subprocess
 from bot.channels.email.poller import MailboxPoller
-from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import BotApiClient
@@ -46,7 +46,7 @@ from bot.features.people.accounts.codes import is_secret_token
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.framework.screen import Text
-from bot.lib.address import EMAIL, TELEGRAM, Address
+from bot.lib.address import EMAIL, TELEGRAM
 from bot.lib.mailboxes import list_usual_spellings
 from bot.lib.threads import wait_for_first
 from bot.runtime.delivery.outbox import OutboxWorker
@@ -166,7 +166,7 @@ class App:
         await self.database.close()
 
 
-def build_app(  # noqa: PLR0913 - named options
+def build_app(  # noqa: PLR0913, PLR0915 - named options, and one step for each component
     settings: Settings,
     client: BotApiClient,
     database: Database,
@@ -254,10 +254,12 @@ def build_app(  # noqa: PLR0913 - named options
         channel = EmailChannel(
             mailer, database, context, dispatcher, link_tokens, settings.has_mailbox
         )
+        per_second = max(EMAILS_PER_SECOND, settings.mail_pace.per_second)
         email_outbox = create_outbox(
-            channel, RateLimiter(EMAILS_PER_SECOND, clock=limiter.clock, sleep=limiter.sleep)
+            channel, RateLimiter(per_second, clock=limiter.clock, sleep=limiter.sleep)
         )
-        direct_senders[EMAIL] = channel.send_alone
+        paced_mailer = PacedMailer(mailer, database, context, now)
+        direct_senders[EMAIL] = replace(channel, mailer=paced_mailer).send_alone
     account_messengers = []
     for name, send in direct_senders.items():
         if name in context.channels:
@@ -353,8 +355,9 @@ def build_email_receiver(app: App, mailer: Mailer, now: Callable[[], datetime]) 
     dispatcher = app.create_dispatcher(
         now=now, bot_id=EMAIL_BOT_ID, metrics=app.metrics.for_updates(EMAIL)
     )
+    paced_mailer = PacedMailer(mailer, app.database, app.context, now)
     channel = EmailChannel(
-        mailer, app.database, app.context, dispatcher, app.link_tokens, accepts_replies=True
+        paced_mailer, app.database, app.context, dispatcher, app.link_tokens, accepts_replies=True
     )
     name, address = split_sender(app.settings.mail_from)
     names = (name, *list_usual_spellings(address))  # a mail program shows Punycode as Unicode
@@ -382,14 +385,14 @@ def build_web_routes(
     *,
     secret: str,
     public_url: str,
-    send_email: Callable[[Address, OutgoingEmail], Awaitable[None]] | None,
+    mailer: Mailer | None,
     now: Callable[[], datetime],
     clock: Callable[[], float] = time.monotonic,
     request_clock: Callable[[], float] = time.monotonic,
 ) -> Sequence[BaseRoute]:
     """Return the Starlette routes of the web interface.
 
-    `secret` signs cookies and links. Sign-in by email is disabled if `send_email` is None.
+    `secret` signs cookies and links. Sign-in by email is disabled if `mailer` is None.
     `clock` times the limits on sign-in emails and `request_clock` those on requests, in monotonic
     seconds.
     """
@@ -403,10 +406,11 @@ def build_web_routes(
     actions = WebActions(dispatcher, app.database, pages, sessions, app.file_store)
     site = WebRoutes(actions)
     login_routes = LinkLogin(actions).routes
-    if send_email is None:
+    if mailer is None:
         login_routes.append(Route("/login", partial(show_login_by_chat, pages)))
     else:
-        login = EmailLogin(actions, send_email, EmailLimits(clock))
+        paced_mailer = PacedMailer(mailer, app.database, app.context, now)
+        login = EmailLogin(actions, paced_mailer, EmailLimits(clock))
         login_routes += login.routes
         login_routes += EmailLinkPages(actions, app.link_tokens, login).routes
     limits = Middleware(RequestLimits, pages, request_clock)

@@ -20,7 +20,7 @@ from bot.lib.mailboxes import with_ascii_domain
 REMOVE_ANSWER = "-"
 """The answer that removes a value, since an empty one keeps it."""
 TLS_PORTS = {"smtp": 465, "imap": 993}
-MAIL_SETTINGS = ("mail_url", "mail_from", "mailbox_url")
+MAIL_SETTINGS = ("mail_url", "mail_from", "mail_pace", "mailbox_url")
 NO_CHANNEL_MESSAGE = (
     "BOT_TOKEN: it is empty, and so is MAIL_URL, so nobody could sign in; allowed: either or both"
 )
@@ -161,6 +161,17 @@ def _ask_for_smtp(draft: SettingsDraft) -> None:
             draft[name] = ""
 
 
+def _ask_for_pace(draft: SettingsDraft) -> None:
+    if draft["mail_url"]:
+        click.echo("\nHow many emails does your provider let this mailbox send? Its help says so.")
+        default = draft["mail_pace"] or str(Settings.model_fields["mail_pace"].default)
+        draft["mail_pace"] = _prompt("Limit, such as 50/15min, 100/hour or 500/day", default)
+
+
+async def _describe_pace(settings: Settings) -> str:
+    return f"The bot will send no more than {settings.mail_pace}."
+
+
 def _ask_for_imap(draft: SettingsDraft) -> None:
     if draft["mail_url"]:
         click.echo("\nWith IMAP the bot reads replies and bounces. Leave the server empty to skip.")
@@ -240,6 +251,7 @@ STEPS = (
     Step(("bot_token",), _ask_for_token, setup.try_token),
     Step(("public_url",), _ask_for_public_url, setup.try_public_url),
     Step(("mail_url", "mail_from"), _ask_for_smtp, setup.try_mail_servers),
+    Step(("mail_pace",), _ask_for_pace, _describe_pace),
     Step(("mailbox_url",), _ask_for_imap, setup.try_mail_servers),
     Step(("operator_contact",), _ask_for_contact, setup.try_contact),
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 from typing import Any, Literal, Self
 from urllib.parse import urlsplit
@@ -31,6 +31,7 @@ from bot.config import validators
 from bot.config.env_file import check_env_file, read_filled_values, resolve_secret_files
 from bot.config.errors import SettingsError, program_name
 from bot.lib.address import EMAIL, TELEGRAM
+from bot.lib.pace import Pace
 from bot.lib.vocabulary.organisations import DEFAULT_CLUSTER_NAME
 
 MESSAGE_BY_ERROR_TYPE = {
@@ -45,6 +46,8 @@ POSTGRES_SCHEMA = "veche_default"
 SANDBOX_DIR = "sandbox"
 EMPTY_SANDBOX_DIR = "sandbox-empty"
 DEMO_LANGUAGE_FILE = "language"
+SANDBOX_MAIL_PACE = Pace(100_000, timedelta(days=1))
+"""No provider limits the emails of the sandbox."""
 EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
 _RESET_IN_SANDBOX = (
     "bot_token",
@@ -176,6 +179,12 @@ class Settings(BaseSettings):
     )
     """The sender of emails: Name <address>.
     Отправитель писем: Название <адрес>."""
+    mail_pace: validators.MailPace = Field(
+        Pace(60, timedelta(minutes=1)),
+        description="a number and a period, such as 60/min, 50/15min, 100/hour or 500/day",
+    )
+    """How many emails your provider lets the mailbox send: 60/min, 50/15min, 500/day.
+    Сколько писем провайдер разрешает отправлять из ящика: 60/min, 50/15min, 500/day."""
     mailbox_url: validators.ImapUrl = Field(
         SecretStr(""),
         description="imaps://user:password@host:993 or imap://user:password@host:143, or nothing",
@@ -423,6 +432,7 @@ def sandbox_settings(
         "data_dir": settings.data_dir / folder,
         "http_port": http_port,
         "public_url": f"http://localhost:{http_port}",
+        "mail_pace": SANDBOX_MAIL_PACE,
     }
     defaults = {name: Settings.model_fields[name].default for name in _RESET_IN_SANDBOX}
     return settings.model_copy(update=defaults | overrides)

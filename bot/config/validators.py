@@ -22,6 +22,7 @@ from pydantic_settings import NoDecode
 from bot.lib import plugins
 from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.mailboxes import with_ascii_domain
+from bot.lib.pace import Pace, parse_pace
 
 RESERVED_PATHS = frozenset({"/healthz", "/readyz", "/metrics"})
 POSTGRES_SCHEMES = ("postgresql://", "postgres://")
@@ -244,6 +245,7 @@ WebhookUrl = Annotated[str, AfterValidator(_validate_webhook_url)]
 Folder = Annotated[Path, AfterValidator(Path.expanduser)]
 AddressList = Annotated[tuple[Address, ...], NoDecode, BeforeValidator(_parse_address_list)]
 PluginList = Annotated[tuple[str, ...], NoDecode, BeforeValidator(_parse_plugin_list)]
+MailPace = Annotated[Pace, NoDecode, BeforeValidator(lambda value: parse_pace(str(value)))]
 Country = Annotated[str, AfterValidator(_validate_country)]
 TimeZone = Annotated[ZoneInfo, BeforeValidator(_parse_time_zone)]
 LogLevel = Annotated[Literal["DEBUG", "INFO", "WARNING", "ERROR"], BeforeValidator(str.upper)]

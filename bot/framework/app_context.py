@@ -19,6 +19,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Button, Screen, Text
 from bot.lib.address import TELEGRAM
 from bot.lib.expiring_cache import ExpiringCache
+from bot.lib.pace import Pace
 from bot.lib.work_calendar import WorkCalendar
 
 
@@ -78,6 +79,8 @@ class AppContext:
     signing_key: Callable[[str], str]
     """Returns the installation's secret key, given the hash of the last restore's journal entry."""
     identity: BotIdentity
+    mail_pace: Pace
+    """The most emails that the provider takes from our mailbox."""
     channels: tuple[str, ...] = (TELEGRAM,)
     """The configured channels through which people can be notified."""
     plugins: tuple[str, ...] = ()

@@ -226,7 +226,7 @@ class Sandbox:
             app,
             secret=secret,
             public_url=self._settings.public_url,
-            send_email=self._mailboxes.send,
+            mailer=self._mailboxes,
             now=self._clock.now,
             clock=self._clock.monotonic,
         )

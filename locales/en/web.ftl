@@ -5,6 +5,7 @@ page-apply-hint = First confirm your work email address: we will send a code to 
 page-email = Email address
 page-email-wait = A code has already been sent to this address. Enter it, and check your spam folder. You can ask for another in a few minutes.
 page-email-down = Our mail server did not send the email. Try again in a few minutes; if it fails again, tell the organisers.
+page-email-queued = Our mail server is not taking emails just now. The code will be sent as soon as it does: enter it here. If it has not come in 20 minutes, tell the organisers.
 page-send-again = No code has been sent yet. Check the address and press “Send me a code”.
 page-email-other = No email? Check the address
 page-send-email-again = Send it again

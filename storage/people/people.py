@@ -38,6 +38,11 @@ class PersonRepository(Repository):
         stored = self.as_stored(address)
         return self._sql.find("find_person_by_address", Person, **stored._asdict())
 
+    def was_ever_listed(self, address: Address) -> bool:
+        """Return whether its owner is or was an organisation's person, an organiser or a guest."""
+        stored = self.as_stored(address)
+        return self._sql.value("was_address_ever_listed", **stored._asdict()) is not None
+
     def as_stored(self, address: Address) -> Address:
         """Return the spelling under which somebody has this mailbox, or else the address itself.
 

@@ -65,6 +65,7 @@ RETURNING person_id;
 -- :skip_chats. A message goes by its preferred channel or else by Telegram, and by the other channel if that one is
 -- unreachable or down. A message that only a chat can take, such as an edit, does not hold up emails. Messages to
 -- people without an address go to the first channel, which fails them. A message whose body names a file in :uploading waits.
+-- If :only_type is not empty, messages about other types of record are ignored.
 SELECT d.*, i.address, p.language, i.unreachable_since,
        (SELECT g.topic_id FROM group_chats g WHERE g.id = d.person_id) AS topic_id,
        EXISTS (SELECT 1 FROM group_chats g WHERE g.id = d.person_id) AS is_for_group,
@@ -88,6 +89,7 @@ WHERE d.state = 'ready'
   AND d.is_outdated = 0
   AND CASE WHEN i.id IS NOT NULL THEN i.channel = :channel ELSE :is_first = 1 END
   AND d.priority = :priority
+  AND (:only_type = '' OR d.subject_type = :only_type)
   AND d.not_before <= :now
   AND CASE i.channel WHEN 'telegram' THEN i.address ELSE CAST(d.person_id AS TEXT) END
       NOT IN (SELECT value FROM json_each(:skip_chats))
@@ -100,6 +102,7 @@ WHERE d.state = 'ready'
         AND earlier.id < d.id
         AND earlier.state IN ('ready', 'sending')
         AND earlier.priority = d.priority
+        AND (:only_type = '' OR earlier.subject_type = :only_type)
         AND earlier.due_at <= :now
         AND (earlier.is_chat_only = 0 OR :channel = 'telegram')
   )

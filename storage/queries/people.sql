@@ -14,6 +14,15 @@ SELECT *, 0 AS is_unreachable FROM people_with_roles WHERE id = :id;
 -- Find a person by id, even an erased one.
 SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE id = :id;
 
+-- name: was_address_ever_listed$
+-- Return a row if the owner of an address is or was listed for an organisation, an organiser or a meeting's guest.
+SELECT 1 FROM identities i
+WHERE i.channel = :channel AND i.address = :value AND (
+    EXISTS (SELECT 1 FROM listings r WHERE r.person_id = i.person_id)
+    OR EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = i.person_id)
+    OR EXISTS (SELECT 1 FROM meeting_guests m WHERE m.person_id = i.person_id)
+);
+
 -- name: find_person_by_address^
 -- Find the owner of an address, who may be a group chat or somebody who has never signed in.
 SELECT p.*, p.signed_in_at IS NOT NULL AS has_signed_in FROM identities i JOIN people p ON p.id = i.person_id

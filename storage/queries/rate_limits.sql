@@ -9,3 +9,13 @@ SELECT COUNT(*) FROM rate_limit_events WHERE kind = :kind AND address_hash = :ha
 -- name: delete_expired_rate_limit_events!
 -- Delete the expired events of all kinds.
 DELETE FROM rate_limit_events WHERE expires_at <= :now;
+
+-- name: count_expiring_rate_limit_events$
+-- Count a key's events of one kind that expire within a period.
+SELECT COUNT(*) FROM rate_limit_events
+WHERE kind = :kind AND address_hash = :hash AND expires_at > :after AND expires_at <= :until;
+
+-- name: delete_latest_rate_limit_event!
+-- Take back a key's newest event of one kind.
+DELETE FROM rate_limit_events
+WHERE id = (SELECT max(id) FROM rate_limit_events WHERE kind = :kind AND address_hash = :hash);

@@ -72,6 +72,7 @@ async def _rates_and_costs(
     busy_seconds = dict.fromkeys(commands, 0.0)
     async with serve_smtp() as mail, AsyncExitStack() as stack:
         settings = {"MAIL_URL": mail.url, "MAIL_FROM": SENDER, "PUBLIC_URL": "https://example.org"}
+        settings["MAIL_PACE"] = "100000/day"
         bots = {
             name: await stack.enter_async_context(run_bot(folder, command, **settings))
             for name, command in commands.items()

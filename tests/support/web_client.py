@@ -91,7 +91,7 @@ class WebSite:
             "secret": SECRET,
             "request_clock": clock.timestamp if limit_rate else itertools.count().__next__,
             "public_url": address,
-            "send_email": mail.send if mail else None,
+            "mailer": mail,
         }
         self.asgi_app = Starlette(
             routes=build_web_routes(world.app, **options, now=clock.now, clock=clock.timestamp)

@@ -17,7 +17,7 @@ from bot.app.admin.startup import ensure_organisers
 from bot.app.composition import build_app
 from bot.channels.email.channel import Mailer
 from bot.channels.telegram.client import create_client
-from bot.config.settings import Settings
+from bot.config.settings import SANDBOX_MAIL_PACE, Settings
 from bot.framework.callbacks import Callback, ShowMoreButtons
 from bot.framework.forms.callbacks import ShowAnswers
 from bot.framework.i18n import restore_links
@@ -396,6 +396,7 @@ def make_settings(folder: Path, **overrides: object) -> Settings:
         "cluster_name": "Медико-технологический кластер",
         "operator_name": "АО «Обской медтехнопарк»",
         "operator_address": "630000, г. Новосибирск, ул. Примерная, д. 1",
+        "mail_pace": SANDBOX_MAIL_PACE,  # the clock stands still, so a real pace would never go on
         "organisers": (telegram_address(101), telegram_address(102)),
     }
     given = {**test_values, **overrides}

@@ -73,6 +73,7 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
     environment = {
         "MAIL_URL": f"smtp://127.0.0.1:{mail.port}",
         "MAIL_FROM": "Кластер <cluster@cluster.example>",
+        "MAIL_PACE": "100000/day",
         "PUBLIC_URL": site.address,
         "TELEGRAM_API_URL": "http://127.0.0.1:9",
         "DATA_DIR": str(tmp_path / "data"),

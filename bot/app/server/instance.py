@@ -198,12 +198,11 @@ async def _open_app(
 
 async def _web_routes(app: App) -> Sequence[BaseRoute]:
     last_restore = await app.database.read(lambda store: store.journal.find_last_restore_hash())
-    send_email = app.mailer.send if app.mailer else None
     return build_web_routes(
         app,
         secret=keys.web_signing_key(app.settings, last_restore or ""),
         public_url=app.settings.public_url,
-        send_email=send_email,
+        mailer=app.mailer,
         now=app.now,
     )
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from base64 import b64decode
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 
 import structlog
@@ -22,6 +22,7 @@ from bot.features.meetings.attendance.replies import (
     list_calendar_rsvps,
 )
 from bot.features.people.models import Person
+from bot.framework import email_pace
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
 from bot.framework.email_links import NO_SUBJECT, subject_of
@@ -57,9 +58,6 @@ from storage.store import Store
 
 MAX_ATTACHMENTS = 10
 """The size of a Telegram album."""
-
-MAX_UNKNOWN_SENDERS_PER_DAY = 50
-"""How many unknown senders get an automatic reply within 24 hours."""
 
 EMAIL_BOT_ID = -1
 """Pseudo bot id under which incoming emails are recorded for deduplication."""
@@ -291,13 +289,11 @@ class EmailReceiver:
 
         The fixed text and the daily limits make forged senders useless for relaying spam.
         """
-        kind = "unknown sender reply"
-        now = self.now()
-        sent_count = await self.database.read(lambda store: store.rate_limits.count(kind, "", now))
-        if sent_count >= MAX_UNKNOWN_SENDERS_PER_DAY or not await self._claim_daily_reply(email):
+        has_room = await self.database.read(
+            lambda store: email_pace.has_room_for_unlisted(Context(self.now(), store, self.app))
+        )
+        if not (has_room and await self._claim_daily_reply(email)):
             return
-        until = now + timedelta(days=1)
-        await self.database.transaction(lambda store: store.rate_limits.add(kind, "", until))
         try:
             await self.channel.reply_to_unknown_sender(email.sender, email.message_id)
         except DeliveryError as error:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -16,8 +16,9 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
+from bot.channels.email.channel import Mailer
 from bot.channels.email.frame import Frame
-from bot.channels.email.rendering import OutgoingEmail, render_email
+from bot.channels.email.rendering import render_email
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.double_clicks import DoubleClickGuard, new_form_nonce
@@ -32,15 +33,17 @@ from bot.channels.web.sessions import (
 from bot.features.home.front_page import APPLY_PATH
 from bot.features.people.accounts import codes, rules, services, views
 from bot.features.people.models import Person
-from bot.framework.i18n import refusal_text
+from bot.framework import email_pace
+from bot.framework.i18n import Language, refusal_text
+from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
 from bot.framework.screen import Text
-from bot.lib.address import EMAIL, Address, email_address
+from bot.lib.address import EMAIL, email_address
 from bot.lib.mailboxes import is_same_mailbox, mailbox_key, rate_limit_key
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.rate_limit import RateLimit
 from bot.lib.refusal import Refusal
-from bot.runtime.delivery.channel import DeliveryError, SendOutcome
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendOutcome
 from bot.runtime.http_server import client_network
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
@@ -64,7 +67,11 @@ OLD_LINK_PARAMETER = "expired"
 """Makes /login explain that the visitor came by an emailed link that no longer works."""
 _MAX_ENTERED_CHARS = 1000
 _MAX_REFILLED_CHARS = 100
-_NOTE_TEXT_KEYS = {"wait": "page-email-wait", "many": "code-only-if-known"}
+_NOTE_TEXT_KEYS = {
+    "wait": "page-email-wait",
+    "many": "code-only-if-known",
+    "queued": "page-email-queued",
+}
 """What the parameter `note` of the code page may say."""
 
 T = TypeVar("T")
@@ -142,7 +149,7 @@ class EmailLogin:
     """The routes that email a code and take it. No response tells whether an address is known."""
 
     actions: WebActions
-    send_email: Callable[[Address, OutgoingEmail], Awaitable[None]]
+    mailer: Mailer
     limits: EmailLimits
 
     def __post_init__(self) -> None:
@@ -220,58 +227,82 @@ class EmailLogin:
                 return failure_page(Text("page-email-later"))
             return self._to_code_page(code_request, "?note=wait")
         try:
-            code = await _transact(
-                self.actions,
-                lambda context: codes.issue_code(context, code_request.requester, email),
-            )
+            return await self._issue_and_send(request, code_request, network)
         except DatabaseUnavailableError:
             self.limits.refund(email, network)
             return failure_page(Text("page-busy"))
-        message = self._code_email(request, code)
+
+    async def _issue_and_send(
+        self, request: Request, code_request: CodeRequest, network: str
+    ) -> Response:
+        email = code_request.email
+        code = await _transact(
+            self.actions, lambda context: codes.issue_code(context, code_request.requester, email)
+        )
+        message = self._code_message(request, code)
         if not self.limits.charge_for_unknown_email(email, network):
-            response = self._to_code_page(code_request, "?note=many")
-            # After the response, so that its timing does not reveal who is known either.
-            response.background = BackgroundTask(self._send_if_known, email, network, message)
-            return response
-        if error := await self._try_send(email, message):
-            self.limits.refund(email, network)
-            await _transact(self.actions, lambda context: codes.revoke_codes(context, [code]))
-            return failure_page(error)
-        return self._to_code_page(code_request)
+            send = BackgroundTask(self._send_if_known, email, network, message)
+            return self._send_after_response(code_request, send)
+        if not await _transact(self.actions, email_pace.has_room_for_unlisted):
+            send = BackgroundTask(self._send_or_queue, email, message)
+            return self._send_after_response(code_request, send)
+
+        outcome = await self._send_or_queue(email, message)
+        if outcome is SendOutcome.DONE:
+            return self._to_code_page(code_request)
+        if outcome not in PERMANENT_OUTCOMES:
+            return self._to_code_page(code_request, "?note=queued")
+        self.limits.refund(email, network)
+        await _transact(self.actions, lambda context: codes.revoke_codes(context, [code]))
+        error = Text("page-email-down")
+        if outcome is SendOutcome.RECIPIENT_GONE:
+            error = Text.of("page-email-failed", address=email)
+        return self._email_page(request, email, code_request.next_path, error)
+
+    def _send_after_response(self, code_request: CodeRequest, send: BackgroundTask) -> Response:
+        """Say that only a listed address is sure of its code. Not even the timing tells which."""
+        response = self._to_code_page(code_request, "?note=many")
+        response.background = send
+        return response
 
     def _to_code_page(self, code_request: CodeRequest, query: str = "") -> Response:
         response = redirect(CODE_PATH + query)
         self.actions.sessions.auth.set_code_request(response, code_request)
         return response
 
-    def _code_email(self, request: Request, code: str) -> OutgoingEmail:
+    def _code_message(self, request: Request, code: str) -> RenderedScreen:
         app = self.actions.pages.app_context
-        language = self.actions.pages.browser_language(request)
         message = views.code_email(app.cluster_name, code, Text("code-email-to-sign-in"))
-        rendered = app.renderer.render_message(message, language)
-        return render_email(rendered, Frame.of_cluster(app, language))
+        return app.renderer.render_message(message, self.actions.pages.browser_language(request))
 
-    async def _send_if_known(self, email: str, network: str, message: OutgoingEmail) -> None:
+    async def _send_if_known(self, email: str, network: str, message: RenderedScreen) -> None:
         address = email_address(email)
         read = self.actions.database.read
         if not await read(lambda store: store.people.find_by_address(address)):
             return
         is_proved = await read(lambda store: store.people.find_role_facts(address)) is not None
         if is_proved or self.limits.charge_for_listed_email(email, network):
-            await self._try_send(email, message)
+            await self._send_or_queue(email, message)
 
-    async def _try_send(self, email: str, message: OutgoingEmail) -> Text | None:
-        """Write to the spelling on the card, if any. Return why that failed, or None."""
+    async def _send_or_queue(self, email: str, message: RenderedScreen) -> SendOutcome:
+        """Write to the spelling on the card, if any. If that may work later, queue the message."""
         address = email_address(email)
         on_card = await self.actions.database.read(lambda store: store.people.as_stored(address))
+        frame = Frame.of_cluster(self.actions.pages.app_context, Language(message.language))
+
+        def queue(context: Context) -> None:
+            context.store.account_messages.add(
+                on_card, message.to_json(), now=context.now, expires_at=context.now + rules.CODE_TTL
+            )
+
         try:
-            await self.send_email(on_card, message)
+            await self.mailer.send(on_card, render_email(message, frame))
         except DeliveryError as error:
             log.warning("sign-in email failed", reason=error.failure.detail)
-            if error.failure.outcome is SendOutcome.RECIPIENT_GONE:
-                return Text.of("page-email-failed", address=email)
-            return Text("page-email-down")
-        return None
+            if error.failure.outcome not in PERMANENT_OUTCOMES:
+                await _transact(self.actions, queue)
+            return error.failure.outcome
+        return SendOutcome.DONE
 
     async def _show_code_form(self, request: Request) -> Response:
         code_request = self.actions.sessions.auth.read_code_request(request)

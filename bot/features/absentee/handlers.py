@@ -118,6 +118,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         notice=views.notice,
         becomes_card=services.has_outcome_for_reader,
         is_stated_in_full=True,
+        is_emailed_first=True,
         for_invited=views.for_late_representative,
         amend_correction=views.amend_correction,
         cancellation_notice=lambda _context, vote: views.cancellation_notice(vote),

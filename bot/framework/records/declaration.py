@@ -165,6 +165,8 @@ class Messages(Generic[R]):
     """Whether this reader's notice is now redrawn as the record's card, which has the outcome."""
     is_stated_in_full: bool = False
     """Whether its notice says all that its page does, so that an email needs no "Open" button."""
+    is_emailed_first: bool = False
+    """Whether emails about it overtake other broadcasts, which may take an hour to go out."""
     useful_until: Callable[[R], datetime | None] = lambda _record: None
     """Returns when it is over, after which nobody is told of a correction."""
     correction_news: Callable[[Context, R, Sequence[Change]], Text | None] = (

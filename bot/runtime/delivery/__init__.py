@@ -5,6 +5,7 @@
 * `timing`: which messages wait for a working morning, and which arrive without a sound.
 * `retry`: when a failed message is tried again, and when a channel counts as down.
 * `rate_limit`: shares a channel's sending rate between direct replies and the outbox.
+* `email_pace`: which attempts count against the mail provider's limit.
 
 A message may wait for hours, so its `MessageKind.before_send` check runs just before it goes, and
 keeps, drops or rewrites it.

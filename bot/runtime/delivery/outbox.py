@@ -15,6 +15,7 @@ import structlog
 
 from bot.features.groups import services as groups
 from bot.features.groups.models import ChatProblem
+from bot.framework import email_pace
 from bot.framework.app_context import AppContext
 from bot.framework.email_links import subject_of
 from bot.framework.i18n import Language
@@ -30,6 +31,7 @@ from bot.lib.refusal import Refusal
 from bot.lib.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.runtime.delivery import timing
 from bot.runtime.delivery.channel import Channel, DeliveryError, SendFailure, SendOutcome
+from bot.runtime.delivery.email_pace import OVER_PACE, refund_if_unsent
 from bot.runtime.delivery.rate_limit import GROUP_EDIT_INTERVAL_SECONDS, RateLimiter, SendSlot
 from bot.runtime.delivery.retry import (
     BAD_TOKEN_RETRY_SECONDS,
@@ -195,16 +197,23 @@ class OutboxWorker(SleepingWorker):
             self._recover_interrupted(store, now)
             context = Context(now, store, self._app)
             timing.postpone_automatic(context)
-            is_email = self._channel.name == EMAIL
-            claimed = store.outbox.claim(
+            claim = partial(
+                store.outbox.claim,
                 now,
                 lease=LEASE_DURATION,
                 skip_chats=cooldowns,
-                limit=limit,
                 is_idle=not sending_count,
                 routing=routing,
-                prepare=partial(prepare_message, context, is_email=is_email),
             )
+            if self._channel.name == EMAIL:
+                emails = claim(
+                    limit=min(limit, email_pace.count_left_for_queue(context)),
+                    prepare=partial(prepare_message, context, is_email=True),
+                    first_types=_list_types_emailed_first(self._app),
+                )
+                claimed = _charge_or_postpone(context, emails)
+            else:
+                claimed = claim(limit=limit, prepare=partial(prepare_message, context))
             self._has_more_due = len(claimed) == limit or store.outbox.is_any_due(now)
             return claimed, store.outbox.find_next_work_time(self._channel.name)
 
@@ -243,6 +252,8 @@ class OutboxWorker(SleepingWorker):
         if not _finish(store, delivery, result, now):
             return
 
+        if self._channel.name == EMAIL:
+            refund_if_unsent(Context(now, store, self._app), delivery.address, result.outcome)
         is_group = delivery.chat_id < 0 and delivery.address.channel == TELEGRAM
         if is_group:
             _update_group_state(Context(now, store, self._app), delivery, result)
@@ -398,6 +409,23 @@ def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: dateti
         subject = Subject(delivery.subject_type, delivery.subject_id)
         store.jobs.schedule(UPDATE_COPIES_JOB, subject.key, now)
     return True
+
+
+def _list_types_emailed_first(app: AppContext) -> list[str]:
+    record_types = app.features.record_types
+    return [name for name in record_types if record_types[name].messages.is_emailed_first]
+
+
+def _charge_or_postpone(context: Context, emails: list[Delivery]) -> list[Delivery]:
+    """Return the claimed emails for which the pace has room, and put the others back."""
+    charged = []
+    for email in emails:
+        if email_pace.charge(context, email.address):
+            charged.append(email)
+        else:
+            result = decide_retry(email, OVER_PACE, now=context.now, jitter=0)
+            _finish(context.store, email, result, context.now)
+    return charged
 
 
 def _save_card(context: Context, delivery: Delivery, message_ids: tuple[int, ...]) -> None:

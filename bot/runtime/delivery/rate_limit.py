@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from itertools import count
 
 EMAILS_PER_SECOND = 5
-"""The limit for email. Most mail servers would treat a higher rate as spam."""
+"""How fast a portion of emails goes, unless MAIL_PACE is faster still."""
 
 PRIVATE_CHAT_LIMIT = (3, 3.1)
 """The limit for one private chat, as (messages, seconds).

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
+from bot.framework import email_pace
 from bot.framework.app_context import AppContext
 from bot.framework.problems import Problem
 from bot.framework.request import Context
@@ -42,7 +43,8 @@ def _find_problems(context: Context, outbox: OutboxBacklog) -> list[Problem]:
     now = context.now
     problems = []
     message_due_at = outbox.first_due_at
-    if message_due_at and now - message_due_at >= MAX_MESSAGE_DELAY:
+    is_late = message_due_at and now - message_due_at >= MAX_MESSAGE_DELAY
+    if is_late and not email_pace.is_queue_at_full_pace(context):
         text = Text.of("problem-messages-late", minutes=MAX_MESSAGE_DELAY // timedelta(minutes=1))
         problems.append(Problem(text, since=message_due_at))
     job_due_at = store.jobs.find_next_run_time()

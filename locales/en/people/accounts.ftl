@@ -78,7 +78,7 @@ code-expired = The code is no longer valid. Ask for a new one.
 code-cancelled = The text held a sign-in code. We have removed and cancelled it, so that nobody else can use it. Ask for a new one, and enter it where you asked: on the website or in this chat.
 code-not-asked-here = This looks like a code from an email, but it does not work here: it has expired, or was asked for on the website. A code works for a short time, and only where you asked for it.
 code-too-many = Too many codes have been requested. Enter one that has already come, try again in an hour, or ask the organisers for an invitation.
-code-only-if-known = A great many codes are being requested. If your address is on the list, or you have signed in with it before, the email should still arrive. If it does not, try again later or ask the organisers for an invitation.
+code-only-if-known = A great many codes are being requested. If your address is on the list, the email should still arrive. If it does not, try again later or ask the organisers for an invitation.
 code-email-subject = Your confirmation code for { $cluster }
 # bot/lib/vocabulary/people.py recognises these words.
 code-email-code = One-time code: <b>{ $code }</b>

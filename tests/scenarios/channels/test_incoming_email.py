@@ -13,6 +13,7 @@ from pydantic import SecretStr
 from bot.app.composition import build_email_receiver
 from bot.channels.email import parser
 from bot.features.inbox import services
+from bot.lib.pace import parse_pace
 from bot.runtime import file_quota
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.imap_server import ImapInbox
@@ -174,7 +175,7 @@ async def test_unknown_sender_gets_one_reply_a_day_and_is_not_stored(
 async def test_daily_limit_of_unknown_senders_outlives_the_poller(
     cluster: EmailWorld, inbox: ImapInbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.channels.email.inbound.MAX_UNKNOWN_SENDERS_PER_DAY", 1)
+    monkeypatch.setattr("bot.framework.email_pace.UNLISTED_DAILY_LIMIT", parse_pace("1/day"))
     senders = [f"stranger{number}@example.org" for number in range(3)]
     for sender in senders:
         await inbox.deliver(make_email("Хочу вступить", sender=sender))

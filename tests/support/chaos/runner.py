@@ -277,6 +277,7 @@ def _bot_environment(run: ChaosRun, api_url: str, messages_per_second: int) -> d
         "PUBLIC_URL": "https://cluster.example.org",
         "MAIL_URL": f"smtp://127.0.0.1:{run.mail_port}",
         "MAIL_FROM": "cluster@example.org",
+        "MAIL_PACE": "100000/day",
         "MESSAGES_PER_SECOND": str(messages_per_second),
         "LOG_LEVEL": "DEBUG",
     }

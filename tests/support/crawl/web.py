@@ -67,7 +67,7 @@ class WebCrawler:
             cluster.app,
             secret=SECRET,
             public_url=PUBLIC_URL,
-            send_email=None,
+            mailer=None,
             now=cluster.clock.now,
             request_clock=count(step=60).__next__,
         )

@@ -92,7 +92,7 @@ def build_app(world: World) -> Starlette:
         world.app,
         secret=SECRET,
         public_url=PUBLIC_URL,
-        send_email=FakeMailer().send,
+        mailer=FakeMailer(),
         now=world.clock.now,
         clock=world.clock.timestamp,
         request_clock=itertools.count().__next__,

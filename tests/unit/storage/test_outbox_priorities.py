@@ -166,6 +166,7 @@ def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> in
         chats = json.dumps([str(1000 + number) for number in range(skipped_chats)])
         values = {
             "priority": 1,
+            "only_type": "",
             "now": to_micros(NOW),
             "skip_chats": chats,
             "limit": 28,

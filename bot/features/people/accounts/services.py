@@ -13,6 +13,7 @@ from bot.features.people.applications.models import EMAIL_KEY
 from bot.features.people.listings.services import move_listings_and_tasks
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Person
+from bot.framework import email_pace
 from bot.framework.i18n import Language
 from bot.framework.permissions import is_outsider, load_actor
 from bot.framework.request import Context, Request
@@ -144,7 +145,7 @@ def send_code(request: Request, email: str) -> bool:
         message = views.code_email(request.app.cluster_name, code, purpose)
         on_card = request.store.people.as_stored(address)
         _queue(request, on_card, message, request.language, request.now + rules.CODE_TTL)
-    return is_within_limits
+    return is_within_limits and email_pace.has_room_for_unlisted(request)
 
 
 def _count_if_allowed(context: Context, limits: Sequence[_Limit]) -> bool:

@@ -95,11 +95,13 @@ async def test_answers_are_tried_and_saved_and_a_link_is_printed(answer, telegra
         imap_server = imap.url.rpartition("@")[2]
         result = await answer(
             *(TOKEN, SITE),
-            *(USER, f"127.0.0.1:{smtp.port}", "-"),
+            *(USER, f"127.0.0.1:{smtp.port}", "-", "50", "50 in 15 minutes"),
             *(imap_server, USER, PASSWORD),
             *("?", f"{OPERATOR}, olga@example.org"),
         )
     assert (saved()["MAIL_URL"], saved()["MAILBOX_URL"]) == (smtp.url, imap.url)
+    assert "MAIL_PACE: this is not a number and a period" in result.output
+    assert str(read_settings().mail_pace) == "50/15min"
     assert f"{OPERATOR}: 'Olga'" in result.output
     assert len(telegram.data.updates) == 1  # the bot will still answer that Start
     assert "неполадка" in telegram.history(OPERATOR, OPERATOR)[-1]["text"]
@@ -142,7 +144,7 @@ async def test_unreachable_telegram_brings_the_offer_of_a_proxy(answer):
 )
 async def test_mail_url_is_composed_and_survives_a_second_run(answer, server, expected):
     sender = "Кластер «Д'Обь» #1 <cluster@example.org>"
-    lines = (ENTER, "example.org", sender, server, ENTER, "p@ss/${X}#%", ENTER, ENTER)
+    lines = (ENTER, "example.org", sender, server, ENTER, "p@ss/${X}#%", ENTER, ENTER, ENTER)
     await answer(*lines, args=("--no-check",))
     login = "cluster%40example.org:p%40ss%2F%24%7BX%7D%23%25"
     assert (saved()["MAIL_URL"], saved()["MAIL_FROM"]) == (expected.format(login=login), sender)
