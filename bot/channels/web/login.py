@@ -54,10 +54,11 @@ EMAILS_PER_ADDRESS_AND_NETWORK = 3
 """How many of those may be asked for from one IP network."""
 EMAILS_PER_MAILBOX = 3
 """The burst for all spellings of a mailbox that the cluster does not know."""
-EMAILS_PER_NETWORK = 60
+EMAILS_PER_NETWORK = 25
 """How many codes for unknown mailboxes one IP network may ask for in a burst.
 
-One more is allowed each hour. A code that is entered does not count, so a hall is not held up.
+One more is allowed each hour, so one network cannot use up the daily limit of unlisted addresses.
+A code that is entered does not count, so a hall is not held up.
 """
 EXTRA_EMAILS_PER_LISTED_ADDRESS = 2
 """How many codes one network may get beyond those limits for a listed address that nobody has

@@ -11,14 +11,10 @@ from pydantic import SecretStr
 from structlog.testing import capture_logs
 
 from bot.app.server.health import can_serve, list_problems
-from bot.framework import email_pace
-from bot.lib.pace import parse_pace
-from tests.support import users
 from tests.support.bot_process import free_port
 from tests.support.labels import ru
 from tests.support.problems import by_code
 from tests.support.smtp_server import SENDER, serve_smtp
-from tests.support.steps.people import list_by_email, register_organisers
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite, find_emailed_code
 from tests.support.world import World, make_settings
 
@@ -68,19 +64,16 @@ async def test_page_and_email_state_the_code_lifetime(site: WebSite) -> None:
     assert "действует 20 мин." in site.mail.emails[VERA][0].text
 
 
-async def test_login_emails_are_rate_limited_per_address_and_client(
-    site: WebSite, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(email_pace, "UNLISTED_DAILY_LIMIT", parse_pace("100/day"))
+async def test_login_emails_are_rate_limited_per_address_and_client(site: WebSite) -> None:
     vera = site.new_client()
     await request_login_email(vera, VERA)
     assert "Код на этот адрес уже отправлен" in await request_login_email(vera, VERA.upper())
     page_texts = [
-        await request_login_email(vera, f"{number}@ministry.example") for number in range(60)
+        await request_login_email(vera, f"{number}@ministry.example") for number in range(25)
     ]
     assert "Введите здесь код" in page_texts[-2]
     assert "очень много кодов" in page_texts[-1]
-    assert (len(site.mail.emails[VERA]), len(site.mail.emails)) == (1, 60)
+    assert (len(site.mail.emails[VERA]), len(site.mail.emails)) == (1, 25)
 
 
 async def test_spellings_of_a_mailbox_share_its_limit(world: World, site: WebSite) -> None:
@@ -93,15 +86,12 @@ async def test_spellings_of_a_mailbox_share_its_limit(world: World, site: WebSit
 
 @pytest.mark.parametrize("name", ["vera", "vera+{}", "other{}"])
 async def test_attacker_cannot_lock_a_member_out(world: World, site: WebSite, name: str) -> None:
-    users.add_accounts(world.telegram)
-    await register_organisers(world)
-    await list_by_email(world, "Вера Орлова", VERA)
     await (await site.new_client().logs_in(VERA)).presses(ru("consent-agree"))
     world.clock.tick(minutes=2)
     for number in range(70):
         await request_login_email(site.new_client(), f"{name.format(number)}@ministry.example")
     site.transport = httpx.ASGITransport(site.asgi_app, client=("203.0.113.7", 1))
-    assert "Доброе утро, Вера" in (await site.new_client().logs_in(VERA)).text
+    assert "Подать заявку" in (await site.new_client().logs_in(VERA)).text
 
 
 async def test_next_parameter_cannot_inject_text_into_the_email(site: WebSite) -> None:

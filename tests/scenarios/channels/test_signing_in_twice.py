@@ -225,7 +225,7 @@ async def test_one_subscriber_causes_few_emails_and_locks_nobody_out(
     for number in range(120):
         await ask(number, f"stranger{number}@example.org")
         world.clock.tick(minutes=3)
-    assert len(site.mail.emails) <= 66
+    assert len(site.mail.emails) <= 31
     for number in range(20):
         await ask(number, EMAIL)
     site.transport = httpx.ASGITransport(site.asgi_app, client=("2001:db8:1::1", 1))
@@ -237,9 +237,9 @@ async def test_entered_code_is_not_counted_but_earns_no_email(world: World, site
         await site.new_client().client.post("/login", data={"email": email}, follow_redirects=False)
 
     await site.new_client().logs_in("newcomer@example.org")
-    for number in range(60):
+    for number in range(25):
         await ask(f"stranger{number}@example.org")
-    assert mailbox(world, "stranger59@example.org")
+    assert mailbox(world, "stranger24@example.org")
     await site.new_client().logs_in(EMAIL)
     await ask("last@example.org")
     assert not mailbox(world, "last@example.org")
