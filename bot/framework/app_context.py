@@ -42,6 +42,9 @@ class Availability:
     """Returns what `/readyz` lists, without waiting for anything."""
     has_operator_contact: bool = False
 
+    def is_email_down(self) -> bool:
+        return any(problem.code == "email-down" for problem in self.list_problems())
+
 
 @dataclass(frozen=True)
 class AppContext:

@@ -39,7 +39,7 @@ class NoPasswordsError(imaplib.IMAP4.error):
 
 
 class ImapClient:
-    """Connects to `imaps://user:password@host:993` or `imap://host:143` for each call.
+    """Connects to `imaps://user:password@host:993` or `imap://host:143`.
 
     `imap://` uses STARTTLS unless the host is a loopback address.
     """
@@ -47,15 +47,19 @@ class ImapClient:
     def __init__(self, url: str) -> None:
         self._url = urlsplit(url)
         self._fetch_attempts: Counter[str] = Counter()
+        self._kept_client: BaseMailBox | None = None
 
-    async def process_unread(self, handle: Callable[[str, bytes], Awaitable[bool]]) -> None:
+    async def process_unread(
+        self, handle: Callable[[str, bytes], Awaitable[bool]], *, stay_logged_in: bool = False
+    ) -> None:
         """Call `handle(uid, content)` for up to MAX_EMAILS_PER_POLL unread emails.
 
         Each is then marked as read, and also flagged if `handle` returns False. The content is cut
         after MAX_EMAIL_BYTES + 1 bytes, and is empty if the server repeatedly fails to return it.
-        Raises one of IMAP_ERRORS if the mailbox cannot be read.
+        Raises one of IMAP_ERRORS if the mailbox cannot be read. With `stay_logged_in`, the next
+        call uses the same connection, and the caller must `log_out` in the end.
         """
-        async with self._session() as client:
+        async with self._session(stay_logged_in=stay_logged_in) as client:
             unread = await run_in_thread(client.uids, AND(seen=False))
             for uid in sorted(unread, key=int)[:MAX_EMAILS_PER_POLL]:  # SEARCH has no order
                 self._fetch_attempts[uid] += 1
@@ -88,14 +92,28 @@ class ImapClient:
                 return b""
             return await run_in_thread(_fetch_by_uid, client, uids[0])
 
+    async def log_out(self) -> None:
+        """Close the connection that was kept, if there is one."""
+        if client := self._kept_client:
+            self._kept_client = None
+            await run_in_thread(_log_out, client)
+
     @asynccontextmanager
-    async def _session(self) -> AsyncIterator[BaseMailBox]:
-        client = await run_in_thread(self._log_in)
+    async def _session(self, *, stay_logged_in: bool = False) -> AsyncIterator[BaseMailBox]:
+        if self._kept_client:
+            try:  # selecting the inbox again shows what has come, and that the server is there
+                await run_in_thread(self._kept_client.folder.set, "INBOX")
+            except IMAP_ERRORS:
+                await self.log_out()
+        client = self._kept_client or await run_in_thread(self._log_in)
+        self._kept_client = None
         try:
             yield client
+            if stay_logged_in:
+                self._kept_client = client
         finally:
-            with suppress(*IMAP_ERRORS):
-                await run_in_thread(client.logout)
+            if self._kept_client is not client:
+                await run_in_thread(_log_out, client)
 
     def _connect(self) -> BaseMailBox:
         host = self._url.hostname or ""
@@ -121,6 +139,14 @@ class ImapClient:
         except BaseException:
             client.client.shutdown()
             raise
+
+
+def _log_out(client: BaseMailBox) -> None:
+    try:
+        client.logout()
+    except IMAP_ERRORS:
+        with suppress(OSError):
+            client.client.shutdown()
 
 
 def _send_password(client: BaseMailBox, name: str, password: str) -> BaseMailBox:

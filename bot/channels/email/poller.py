@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 
 import structlog
@@ -23,6 +23,8 @@ from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
 POLL_INTERVAL_SECONDS = 30.0
+LOGIN_INTERVAL = timedelta(hours=1)
+"""How long one connection serves. Providers limit logins, and a password may have changed."""
 
 log = structlog.get_logger("veche.mailbox")
 
@@ -52,10 +54,11 @@ class MailboxPoller(Worker):
         self._parse = parse
         self._fallback_channels = fallback_channels
         self._now = now
+        self._logged_in_at = now()
 
-    async def poll_once(self) -> None:
+    async def poll_once(self, *, stay_logged_in: bool = False) -> None:
         """Process one batch of unread emails: dispatch replies and record bounces."""
-        await self._imap.process_unread(self._attempt_message)
+        await self._imap.process_unread(self._attempt_message, stay_logged_in=stay_logged_in)
 
     async def _attempt_message(self, uid: str, content: bytes) -> bool:
         self._stalls.record_progress()
@@ -86,13 +89,19 @@ class MailboxPoller(Worker):
         return is_handled
 
     async def _run_once(self) -> None:
+        if abs(self._now() - self._logged_in_at) >= LOGIN_INTERVAL:
+            await self._imap.log_out()
+            self._logged_in_at = self._now()
         try:
-            await self.poll_once()
+            await self.poll_once(stay_logged_in=True)
         except IMAP_ERRORS as error:
             log.warning("the mailbox cannot be read", reason=type(error).__name__)
             self._found_problems = [mailbox_problem(error)]
         else:
             self._found_problems = []
+
+    async def _shut_down(self) -> None:
+        await self._imap.log_out()
 
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)

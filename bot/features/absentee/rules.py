@@ -97,19 +97,20 @@ def extended_deadline(calendar: WorkCalendar, deadline: datetime, now: datetime)
 
 
 def count_down_minutes(
-    deadline: datetime, due_at: datetime, up_since: datetime | None, *, is_telegram_down: bool
+    deadline: datetime, due_at: datetime, up_since: datetime | None, *, is_channel_down: bool
 ) -> int:
     """Return how many minutes of the last day were lost to outages since the previous check.
 
     Args:
         due_at: When this check should have run.
         up_since: When the bot last started. If that was after `due_at`, it was off in between.
-        is_telegram_down: Whether Telegram fails now, which counts as a whole CHECK_INTERVAL.
+        is_channel_down: Whether a channel that voters need fails now, which counts as a whole
+            CHECK_INTERVAL.
     """
     last_day_start = deadline - LAST_DAY
     off_from = max(due_at, last_day_start)
     off_until = min(up_since or due_at, deadline)
     lost = max(off_until - off_from, timedelta())
-    if is_telegram_down and due_at > last_day_start:
+    if is_channel_down and due_at > last_day_start:
         lost += CHECK_INTERVAL
     return lost // _MINUTE

@@ -30,6 +30,7 @@ from bot.framework.records import copies
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import Button, Text
+from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal, require_target
 
 OPEN_JOB = "open absentee vote"
@@ -342,7 +343,7 @@ def watch(job: JobContext) -> None:
             vote.ends_at,
             job.due_at,
             availability.up_since,
-            is_telegram_down=availability.is_telegram_down(),
+            is_channel_down=_is_needed_channel_down(job, vote),
         )
     vote = replace(vote, down_minutes=vote.down_minutes + lost_minutes)
     if lost_minutes:
@@ -353,6 +354,23 @@ def watch(job: JobContext) -> None:
         _extend(job, vote)
     else:
         close(job, vote)
+
+
+def _is_needed_channel_down(context: Context, vote: AbsenteeVote) -> bool:
+    """Return whether Telegram is down, or email is and some voter has nothing else."""
+    availability = context.app.availability
+    if availability.is_telegram_down():
+        return True
+    if not availability.is_email_down():
+        return False
+    readers = audience(context, vote)
+    listed_ids = copies.list_listed_ids(context, readers.organisation_ids)
+    other_channels = set(context.app.channels) - {EMAIL}
+    is_reachable = context.store.people.is_reachable
+    return any(
+        is_reachable(voter_id, [EMAIL]) and not is_reachable(voter_id, other_channels)
+        for voter_id in listed_ids - set(readers.informed_ids)
+    )
 
 
 def _extend(context: Context, vote: AbsenteeVote) -> None:

@@ -277,7 +277,7 @@ class AbsenteeVote(Meeting):
     """A meeting without a hall. Voting opens at `starts_at`, and `ends_at` is the deadline."""
 
     down_minutes: int = 0
-    """For how long of its last day the bot or Telegram has been down."""
+    """For how long of its last day the bot, Telegram or a voter's only channel has been down."""
     is_extended: bool = False
     """Whether it has had its one more day because of that."""
     announced_result: str | None = None

@@ -96,7 +96,7 @@ def test_extension_gives_a_whole_working_day():
 
 
 @pytest.mark.parametrize(
-    ("due_at", "up_since", "is_telegram_down", "minutes"),
+    ("due_at", "up_since", "is_channel_down", "minutes"),
     [
         (march(4, 12), march(2, 10), False, 0),
         (march(4, 12), None, False, 0),
@@ -108,10 +108,10 @@ def test_extension_gives_a_whole_working_day():
     ],
 )
 def test_only_the_last_day_counts_as_downtime(
-    due_at: datetime, up_since: datetime | None, is_telegram_down: bool, minutes: int
+    due_at: datetime, up_since: datetime | None, is_channel_down: bool, minutes: int
 ):
     found = rules.count_down_minutes(
-        march(4, 18), due_at, up_since, is_telegram_down=is_telegram_down
+        march(4, 18), due_at, up_since, is_channel_down=is_channel_down
     )
 
     assert found == minutes
