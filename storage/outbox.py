@@ -104,6 +104,8 @@ class Delivery:
     """With `subject_type`, the record that it is about."""
     kind: str = ""
     """The name of its `MessageKind`."""
+    reason: str = ""
+    """The `AttemptResult.reason` of the previous attempt."""
 
     @property
     def chat_id(self) -> int:

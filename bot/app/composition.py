@@ -166,7 +166,7 @@ class App:
         await self.database.close()
 
 
-def build_app(  # noqa: PLR0913, PLR0915 - named options, and one step for each component
+def build_app(  # noqa: PLR0913 - named options
     settings: Settings,
     client: BotApiClient,
     database: Database,
@@ -193,13 +193,11 @@ def build_app(  # noqa: PLR0913, PLR0915 - named options, and one step for each 
     except ValueError as error:
         raise SettingsError(f"FAIL_POINT: {error}") from None
     context = build_app_context(settings)
-    smtp_client = None
     if mailer:
         context = replace(context, channels=(TELEGRAM, EMAIL))
     elif settings.has_email:
-        url = settings.mail_url.get_secret_value()
-        smtp_client = SmtpClient(url, settings.mail_from, now=now)
-        mailer = smtp_client
+        mailer = SmtpClient.from_settings(settings, now)
+    smtp_client = mailer if isinstance(mailer, SmtpClient) else None
     cluster_metrics = ClusterMetrics(
         metrics or Metrics(),
         database,
@@ -238,7 +236,7 @@ def build_app(  # noqa: PLR0913, PLR0915 - named options, and one step for each 
         now=now,
         failpoints=failpoints,
         metrics=cluster_metrics,
-        outages=OutageTracker(),
+        outages=OutageTracker({EMAIL: smtp_client.find_outage} if smtp_client else {}),
     )
     outbox = create_outbox(
         TelegramChannel(sender),

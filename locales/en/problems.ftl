@@ -27,9 +27,14 @@ problem-backup-failed = A backup failed and is retried every hour. Remove the ca
 ## Channels and queues
 
 problem-telegram-down = Telegram cannot be used ({ $detail }). If that does not name the cause, check the network, PROXY_URL and BOT_TOKEN, and that no other program uses the token.
-problem-email-down = { $detail ->
+problem-email-down = { $cause ->
     [no-passwords] Email cannot be sent: the provider in MAIL_URL takes no passwords, as is the case with Microsoft 365. Give the bot a mailbox at another provider.
-   *[other] Email cannot be sent ({ $detail }). Check the host, port, user and password in MAIL_URL, and MAIL_FROM.
+    [login] Email cannot be sent: the mail server refuses the bot’s login. Check the user and password in MAIL_URL; many providers want an app password. The server says: { $detail }
+    [sender] Email cannot be sent: the mail server refuses the bot as a sender. Check that MAIL_FROM belongs to the user in MAIL_URL, and that the provider has not blocked the mailbox or this machine. The server says: { $detail }
+    [rate-limit] Email waits: the provider refuses to send so many emails so fast. The bot tries again every few minutes. Set the pace of email to the provider’s limit. The server says: { $detail }
+    [daily-limit] Email waits: the mailbox has reached its daily limit, or the provider takes its emails for spam. Each attempt can prolong the block, so the next is at { $until }. If this recurs, ask the provider for a higher limit. The server says: { $detail }
+    [busy] Email waits: the mail server takes none for now. The bot tries again every few minutes. If this lasts, ask the provider. The server says: { $detail }
+   *[no-answer] Email cannot be sent: the mail server does not answer. Check the host and port in MAIL_URL, and the server’s certificate. The error: { $detail }
 }
 problem-mailbox-down = { $detail ->
     [no-passwords] Replies and bounces cannot be read: the provider in MAILBOX_URL takes no passwords, as is the case with Microsoft 365. Give the bot a mailbox at another provider.
@@ -94,7 +99,7 @@ status-effect = { $code ->
 }
 status-advice = { $code ->
     [telegram-down] Those with an email on their card get messages there. The others will get them later; telephone if it is urgent.
-    [email-down] The emails will be sent later. Until then nobody can sign in with an emailed code.
+    [email-down] The emails will be sent later. Until then nobody can sign in with an emailed code. Telephone if it is urgent; the status page gives the cause.
     [mailbox-down] They wait in the mailbox and will come to the inbox later.
     [messages-failed] The card of each notice shows who did not get it.
     [downloads-late] They wait in Telegram and will be saved later. Until then they cannot be opened on the website.

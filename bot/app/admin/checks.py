@@ -238,12 +238,11 @@ async def probe_email(settings: Settings) -> list[Problem]:
     """Sign in to the SMTP and IMAP servers that are configured, without sending anything."""
     problems = []
     if settings.has_email:
-        url = settings.mail_url.get_secret_value()
-        now = make_clock(settings.test_clock_file)
-        try:
-            await SmtpClient(url, settings.mail_from, now=now).check_login()
-        except DeliveryError as error:
-            problems.append(Problem(Text.of("problem-email-down", detail=_describe_failure(error))))
+        smtp = SmtpClient.from_settings(settings, make_clock(settings.test_clock_file))
+        with suppress(DeliveryError):
+            await smtp.check_login()
+        if outage := smtp.find_outage():
+            problems.append(outage.problem)
     if settings.has_mailbox:
         try:
             await ImapClient(settings.mailbox_url.get_secret_value()).count_unread()

@@ -39,7 +39,7 @@ async def send_to_operator(
     if not is_reachable(settings, to):
         raise DeliveryError(SendFailure(SendOutcome.NOT_SENT, detail="no such channel"))
     if to.channel == EMAIL:
-        await _send_email(settings, to, _build_email(subject, body, cluster, language))
+        await send_email_once(settings, to, _build_email(subject, body, cluster, language))
     else:
         await _send_to_chat(settings, to, f"{subject}\n\n{body}"[:MAX_CHAT_CHARS])
 
@@ -55,9 +55,13 @@ def _build_email(subject: str, body: str, cluster: str, language: Language) -> O
     )
 
 
-async def _send_email(settings: Settings, to: Address, email: OutgoingEmail) -> None:
-    url = settings.mail_url.get_secret_value()
-    mailer = SmtpClient(url, settings.mail_from, now=make_clock(settings.test_clock_file))
+async def send_email_once(settings: Settings, to: Address, email: OutgoingEmail) -> None:
+    """Send an email on a connection of its own, unless a daily limit forbids any attempt.
+
+    Raises:
+        DeliveryError: If it was not sent.
+    """
+    mailer = SmtpClient.from_settings(settings, make_clock(settings.test_clock_file))
     try:
         await mailer.send(to, email)
     finally:

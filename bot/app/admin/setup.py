@@ -123,9 +123,14 @@ async def _explain_unsent(
     settings: Settings, to: Address, failure: SendFailure
 ) -> CheckFailedError:
     if to.channel != TELEGRAM:
+        suspects = "the address"
+        if not failure.is_recipient_refused:
+            suspects = (
+                "the user in MAIL_URL, that it may send as MAIL_FROM, and the provider's limits"
+            )
         return CheckFailedError(
             f"OPERATOR_CONTACT: the mail server did not accept an email to {to.value} "
-            f"({failure.detail}); check the address"
+            f"({failure.detail}); check {suspects}"
         )
     if failure.outcome is not SendOutcome.RECIPIENT_GONE:
         return _explain_telegram_failure(failure)

@@ -23,7 +23,7 @@ from bot.framework.i18n import Language, Translator
 from bot.framework.problems import Problem
 from bot.framework.request import Context
 from bot.framework.screen import Screen
-from bot.lib.address import Address
+from bot.lib.address import EMAIL, Address
 from bot.lib.threads import wait_for_event
 from bot.runtime.clock import make_clock
 from bot.runtime.delivery.channel import DeliveryError
@@ -214,6 +214,8 @@ class ProblemAlerts(Worker):
             contacts = self._list_alerted_contacts(incident) or contacts
         reached = []
         for contact in contacts:
+            if contact.channel == EMAIL and self._is_email_down():
+                continue
             try:
                 await send_to_operator(
                     self._settings,
@@ -233,6 +235,11 @@ class ProblemAlerts(Worker):
         else:
             self._failed_at[code, key] = now
         return reached
+
+    def _is_email_down(self) -> bool:
+        """Return whether the bot is sparing the mail server, which an alert must do too."""
+        app = self._find_app()
+        return bool(app and app.smtp_client and app.smtp_client.find_outage())
 
     def _list_alerted_contacts(self, incident: Incident) -> tuple[Address, ...]:
         contacts = self._settings.operator_contact

@@ -12,6 +12,7 @@ from starlette.routing import Route
 
 from bot.app.admin.checks import find_folder_problems
 from bot.app.composition import App
+from bot.channels.email.smtp import SmtpClient
 from bot.framework.problems import Problem, without_repeats
 from bot.framework.screen import Text
 from bot.lib.address import TELEGRAM
@@ -62,10 +63,9 @@ def _list_channel_problems(app: App) -> list[Problem]:
     by_channel = []
     if TELEGRAM in app.context.channels:
         errors = app.update_receiver.readiness_problems()
-        by_channel.append(_check_channel("problem-telegram-down", errors, app.telegram_outbox))
+        by_channel.append(_check_telegram(errors, app.telegram_outbox))
     if app.email_outbox:
-        errors = app.smtp_client.readiness_problems() if app.smtp_client else []
-        by_channel.append(_check_channel("problem-email-down", errors, app.email_outbox))
+        by_channel.append(_check_email(app.smtp_client, app.email_outbox))
     are_all_failing = all(by_channel)
     problems = []
     for channel_problems in by_channel:
@@ -74,13 +74,21 @@ def _list_channel_problems(app: App) -> list[Problem]:
     return problems
 
 
-def _check_channel(key: str, errors: list[str], outbox: OutboxWorker) -> list[Problem]:
-    """Return a channel's outage, described by the text `key`, and the problems of its outbox."""
+def _check_email(smtp: SmtpClient | None, outbox: OutboxWorker) -> list[Problem]:
+    """Return the mail server's outage and the problems of the outbox."""
+    if smtp and (outage := smtp.find_outage()):
+        return [outage.problem, *outbox.list_problems()]
+    return outbox.list_problems()
+
+
+def _check_telegram(errors: list[str], outbox: OutboxWorker) -> list[Problem]:
+    """Return Telegram's outage and the problems of its outbox."""
     distinct_errors = dict.fromkeys([*errors, *outbox.readiness_problems()])
     detail = "; ".join(distinct_errors)
     problems = []
     if detail:
-        problems.append(Problem(Text.of(key, detail=detail), since=outbox.failing_since))
+        text = Text.of("problem-telegram-down", detail=detail)
+        problems.append(Problem(text, since=outbox.failing_since))
     problems += outbox.list_problems()
     return problems
 

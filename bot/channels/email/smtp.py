@@ -1,65 +1,90 @@
-"""SMTP client with connection reuse, and classification of SMTP errors."""
+"""SMTP client that reuses connections, and pauses while the server refuses all email."""
 
 from __future__ import annotations
 
 import asyncio
-import re
 import time
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, suppress
 from datetime import datetime, timedelta
 from email.utils import parseaddr
+from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 import aiosmtplib
-import structlog
-from aiosmtplib import errors
 from aiosmtplib.errors import SMTPException
 from email_validator import EmailNotValidError, validate_email
 
-from bot.channels.email.bounces import is_unknown_mailbox
+from bot.channels.email import refusals
 from bot.channels.email.mime import build_mime_message
+from bot.channels.email.outage import MAX_PAUSE, Outage, OutageRecord
+from bot.channels.email.refusals import Cause, SmtpFailure, Stage, Verdict
 from bot.channels.email.rendering import OutgoingEmail
+from bot.config.settings import Settings
 from bot.config.validators import is_loopback
+from bot.framework.records.models import EmailFault
 from bot.lib.address import Address
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 
 SMTP_TIMEOUT_SECONDS = 20.0
+DATA_TIMEOUT_SECONDS = 600.0
+"""How long the server may take to accept a text. Giving up sooner makes duplicates.
+
+Source: RFC 5321, 4.5.3.2.6.
+"""
 MAX_CONNECTIONS = 4
 """The most connections at once. With only one, a slow delivery would delay sign-in codes."""
 
 IDLE_TIMEOUT_SECONDS = 10.0
 CHECK_INTERVAL = timedelta(minutes=1)
 
-_SERVICE_UNAVAILABLE_CODE = 421
-_MIN_PERMANENT_CODE = 500
-_MAX_RESPONSE_CHARS = 1000
-_NO_PASSWORDS = re.compile(
-    r"basic authentication is|SmtpClientAuthentication is disabled|no suitable authentication"
-    r"|5\.7\.139\b(?!.*credentials were incorrect)",
-    re.IGNORECASE,
-)
-"""The refusals of Microsoft 365, and aiosmtplib's error for a server that offers only OAuth."""
 
-log = structlog.get_logger("veche.smtp")
+class _StepFailedError(Exception):
+    def __init__(self, failure: SmtpFailure) -> None:
+        super().__init__(failure.detail)
+        self.failure = failure
 
 
 class SmtpClient:
-    """Sends emails through `smtps://user:password@host:465` or `smtp://host:587`."""
+    """Sends emails through `smtps://user:password@host:465` or `smtp://host:587`.
 
-    def __init__(self, url: str, sender: str, *, now: Callable[[], datetime]) -> None:
-        """Create the client. `sender` is the From header: a bare address or `Name <address>`."""
+    During an outage it tries one email after each pause, and fails the others without connecting.
+    """
+
+    def __init__(
+        self, url: str, sender: str, *, now: Callable[[], datetime], data_dir: Path | None = None
+    ) -> None:
+        """Create the client.
+
+        Args:
+            sender: The From header: a bare address or `Name <address>`.
+            data_dir: Where a daily limit is remembered for other processes.
+        """
         self._url = urlsplit(url)
         self._sender = sender
+        self._own_address = parseaddr(sender)[1]
         self._now = now
         self._connection_slots = asyncio.Semaphore(MAX_CONNECTIONS)
+        self._trial_lock = asyncio.Lock()
+        """Held by the one attempt that sees whether an outage is over."""
         self._idle: list[tuple[float, aiosmtplib.SMTP]] = []
         """The open connections that are not in use, each with the time of its release."""
-        self._problem = ""
+        account = f"{self._url.username or ''}@{self._url.hostname}:{self._url.port or ''}"
+        self._outages = OutageRecord(account, data_dir, now)
+
+    @classmethod
+    def from_settings(cls, settings: Settings, now: Callable[[], datetime]) -> SmtpClient:
+        url = settings.mail_url.get_secret_value()
+        return cls(url, settings.mail_from, now=now, data_dir=settings.data_dir)
+
+    def find_outage(self) -> Outage | None:
+        """Return why no email can be sent; None if the server worked at the last attempt."""
+        return self._outages.current
 
     def readiness_problems(self) -> list[str]:
-        """Return why the server could not be used at the last attempt; empty if it could."""
-        return [self._problem] if self._problem else []
+        """Return the server's answer during an outage; otherwise nothing."""
+        outage = self.find_outage()
+        return [outage.detail] if outage else []
 
     async def monitor(self) -> None:
         """Keep `readiness_problems` current while nothing is being sent. Runs until cancelled."""
@@ -78,35 +103,85 @@ class SmtpClient:
         """
         recipient = _to_ascii_address(to.value)
         message = build_mime_message(email, sender=self._sender, to=recipient, sent_at=self._now())
-        async with self._mail_transaction() as connection:
-            with _translate_errors(is_sending_data=False):
-                await connection.rcpt(recipient)
-            with _translate_errors(is_sending_data=True):
-                await connection.data(bytes(message))
+        async with self._take_turn() as outage:
+            if outage and self._outages.is_paused():
+                raise DeliveryError(outage.failure)
+            try:
+                verdict = await self._submit(recipient, bytes(message))
+            except _StepFailedError as error:
+                raise self._refusal(refusals.as_outage(error.failure), at_login=True) from None
+            if verdict:
+                raise self._refusal(verdict, at_login=False)
+            self._outages.record_success(outage)
 
     async def check_login(self) -> None:
-        """Log in, name the sender and disconnect without sending; may raise DeliveryError."""
-        async with self._mail_transaction():
-            pass
-        await self.close()
+        """Log in, name the sender and a recipient, and disconnect without sending.
+
+        The recipient is our own address. It is named because Postfix, for one, refuses a sender
+        only then. Nothing is tried during the pause after a daily limit.
+
+        Raises:
+            DeliveryError: If no email can be sent; `find_outage` then says why.
+        """
+        async with self._take_turn() as outage:
+            if outage and outage.cause is Cause.DAILY_LIMIT and self._outages.is_paused():
+                raise DeliveryError(outage.failure)
+            try:
+                async with self._mail_transaction() as connection:
+                    failure = await _name_recipient(connection, self._own_address)
+            except _StepFailedError as error:
+                raise self._refusal(refusals.as_outage(error.failure), at_login=True) from None
+            finally:
+                await self.close()
+            if failure and (verdict := refusals.judge_own_address(failure)):
+                raise self._refusal(verdict, at_login=True)
+            # Only an email proves that a limit has ended, but there may be none left to send.
+            if outage and (outage.is_seen_at_login or self._now() > outage.retry_at + MAX_PAUSE):
+                self._outages.record_success(outage)
+
+    def _refusal(self, verdict: Verdict, *, at_login: bool) -> DeliveryError:
+        return DeliveryError(self._outages.record_failure(verdict, is_seen_at_login=at_login))
+
+    @asynccontextmanager
+    async def _take_turn(self) -> AsyncIterator[Outage | None]:
+        """Wait for a free connection, or for the only one during an outage, which is yielded."""
+        async with self._connection_slots, AsyncExitStack() as locks:
+            if self._outages.current:
+                await locks.enter_async_context(self._trial_lock)
+            if self._outages.current is None:
+                await locks.aclose()
+            yield self._outages.current
+
+    async def _submit(self, recipient: str, content: bytes) -> Verdict | None:
+        """Return None if the server has accepted the email.
+
+        Raises:
+            _StepFailedError: On a failure before the recipient was named.
+        """
+        async with self._mail_transaction() as connection:
+            if failure := await _name_recipient(connection, recipient):
+                if verdict := refusals.judge_recipient(failure):
+                    return verdict
+                own_failure = await _name_recipient(connection, self._own_address)
+                return refusals.compare_with_own_address(failure, own_failure)
+            try:
+                await connection.data(content, timeout=DATA_TIMEOUT_SECONDS)
+            except (SMTPException, OSError) as error:
+                return refusals.judge_data(SmtpFailure.of(error, Stage.DATA))
+        return None
 
     @asynccontextmanager
     async def _mail_transaction(self) -> AsyncIterator[aiosmtplib.SMTP]:
-        """Yield a connection after MAIL FROM. A failure up to there affects every recipient."""
-        async with self._connection_slots, AsyncExitStack() as on_failure:
-            try:
-                connection = await self._acquire()
-                on_failure.callback(connection.close)
-                with _translate_errors(is_sending_data=False):
-                    await connection.mail(parseaddr(self._sender)[1])
-            except DeliveryError as error:
-                self._problem = error.failure.reason or "the mail server does not answer"
-                log.warning(self._problem, reason=error.failure.detail)
-                raise
-            self._problem = ""
+        """Yield a connection after MAIL FROM; raises _StepFailedError on a failure up to there."""
+        connection = await self._acquire()
+        try:
+            with _step(Stage.SENDER):
+                await connection.mail(self._own_address)
             yield connection
-            on_failure.pop_all()
-            self._release(connection)
+        except BaseException:
+            connection.close()
+            raise
+        self._release(connection)
 
     async def close(self) -> None:
         """Close all idle connections."""
@@ -126,11 +201,12 @@ class SmtpClient:
             connection.close()
         connection = self._create_connection()
         try:
-            with _translate_errors(is_sending_data=False):
+            with _step(Stage.CONNECTION):
                 await connection.connect()
-                if self._url.username:
-                    name = unquote(self._url.username)
-                    password = unquote(self._url.password or "")
+            if self._url.username:
+                name = unquote(self._url.username)
+                password = unquote(self._url.password or "")
+                with _step(Stage.LOGIN):
                     await connection.login(name, password)
         except BaseException:
             connection.close()
@@ -173,49 +249,24 @@ def _to_ascii_address(email: str) -> str:
     with suppress(EmailNotValidError):
         if ascii_address := validate_email(email, check_deliverability=False).ascii_email:
             return ascii_address
+    reason = EmailFault.NO_SUCH_ADDRESS
     raise DeliveryError(
-        SendFailure(SendOutcome.RECIPIENT_GONE, detail="no ASCII form", reason="no such address")
+        SendFailure(SendOutcome.RECIPIENT_GONE, detail="no ASCII form", reason=reason)
     )
 
 
+async def _name_recipient(connection: aiosmtplib.SMTP, address: str) -> SmtpFailure | None:
+    """Send RCPT, and return None if the server accepts it."""
+    try:
+        await connection.rcpt(address)
+    except (SMTPException, OSError) as error:
+        return SmtpFailure.of(error, Stage.RECIPIENT)
+    return None
+
+
 @contextmanager
-def _translate_errors(*, is_sending_data: bool) -> Iterator[None]:
+def _step(stage: Stage) -> Iterator[None]:
     try:
         yield
     except (SMTPException, OSError) as error:
-        raise DeliveryError(classify_smtp_error(error, is_sending_data=is_sending_data)) from None
-
-
-def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailure:
-    """Map an SMTP or network error to a SendFailure, which determines whether to retry.
-
-    If `is_sending_data`, a broken connection means that the email may have been delivered.
-    """
-    code = getattr(error, "code", 0)
-    response = str(getattr(error, "message", ""))
-    detail = f"{type(error).__name__} {code or ''}".strip()
-    is_about_email = isinstance(error, errors.SMTPRecipientRefused | errors.SMTPDataError)
-    if not is_about_email and _NO_PASSWORDS.search(response[:_MAX_RESPONSE_CHARS]):
-        return SendFailure(SendOutcome.UNAUTHORISED, detail=detail, reason="no-passwords")
-    is_refused = isinstance(error, errors.SMTPAuthenticationError | errors.SMTPSenderRefused)
-    if is_refused and code >= _MIN_PERMANENT_CODE:
-        reason = "the mail server refuses our name, password or sender"
-        return SendFailure(SendOutcome.UNAUTHORISED, detail=detail, reason=reason)
-    if is_about_email:
-        return SendFailure(
-            _rejection_outcome(code, response[:_MAX_RESPONSE_CHARS]),
-            detail=detail,
-            reason="no such address",
-            is_recipient_refused=not is_sending_data and code != _SERVICE_UNAVAILABLE_CODE,
-        )
-    outcome = SendOutcome.MAYBE_SENT if is_sending_data else SendOutcome.NOT_SENT
-    return SendFailure(outcome, detail=detail)
-
-
-def _rejection_outcome(code: int, response: str) -> SendOutcome:
-    is_mailbox_full = "5.2.2" in response
-    if code < _MIN_PERMANENT_CODE or is_mailbox_full:
-        return SendOutcome.NOT_SENT
-    if is_unknown_mailbox(response):
-        return SendOutcome.RECIPIENT_GONE
-    return SendOutcome.REJECTED
+        raise _StepFailedError(SmtpFailure.of(error, stage)) from None

@@ -200,6 +200,20 @@ class Holder:
         return self.has_email or self.has_undeleted_copy
 
 
+class EmailFault(StrEnum):
+    """Why an email has not reached its recipient, as stored in `outbox.reason`."""
+
+    NO_SUCH_ADDRESS = "no such address"
+    MAILBOX_FULL = "mailbox full"
+    DEFERRED = "deferred"
+    REFUSED = "refused"
+    DOUBTFUL = "doubtful"
+    """Refused in words that may be about this email or about all of ours."""
+    UNCONFIRMED = "unconfirmed"
+    """Given up because the server never said whether it had taken the email."""
+    BOUNCED = "bounced"
+
+
 @dataclass(frozen=True)
 class Delivered:
     """How far a record has got to one organisation."""

@@ -55,6 +55,66 @@ OTHER_REJECTION = (
 )
 """The email was rejected although the mailbox may exist: as spam, for its size or its sender."""
 
+MAILBOX_FULL = (
+    r"(?<![\d.])[45]\.2\.2\b(?!\.\d)|box (?:is )?full|(?:mailbox|disk|storage) (?:size|quota)"
+    r"|(?:mailbox|recipient|user)(?: is)? over ?quota|out of storage|ящик переполнен"
+)
+"""The recipient has no room for the email. The Russian is "the mailbox is full"."""
+
+RECIPIENT_REFUSES = (
+    r"\bsaid:|un(?:deliverable|verified) address|you (?:are trying|tried) to (?:contact|reach)"
+    r"|\bthe recipient\b.{0,30}\bexceeded|(?:to|for) (?:this|that) (?:recipient|address)"
+    r"|gr[ae]y-?list|\bby (?:the )?recipient"
+)
+"""The reply is about one recipient or quotes that recipient's server, whatever else it says."""
+
+CONTENT_REFUSED = (
+    r"(?<![\d.])5\.(?:6\.\d+|3\.4|2\.[13])\b(?!\.\d)|too (?:large|big|long)|\bsize\b"
+    r"|attachment|virus|malware|\bcontent\b"
+)
+"""This one email is refused, as for its size."""
+
+NO_PASSWORDS = (
+    r"basic authentication is|smtpclientauthentication is disabled|no suitable authentication"
+    r"|5\.7\.139\b(?!.*credentials were incorrect)"
+)
+"""The refusals of Microsoft 365, and aiosmtplib's error for a server that offers only OAuth."""
+
+LOGIN_REFUSED = (
+    r"authentication (?:is )?(?:required|failed)|(?:not|must be) (?:authenticated|logged in)"
+    r"|\bauth (?:is )?required|authenticate first|auth extension is not supported"
+    r"|relay(?:ing)? (?:access )?(?:denied|not (?:permitted|allowed))|unable to relay"
+)
+"""The server wants a login, or another one, before it passes mail on to other domains."""
+
+SENDER_REFUSED = (
+    r"\bsender\b|(?<![\d.])[45]\.1\.[78]\b(?!\.\d)|\bfrom:? (?:address|header|field)|mail from"
+    r"|send ?as ?denied|not (?:allowed|authori[sz]ed|permitted) to send|address is not verified"
+    r"|client host|\b(?:helo|ehlo) command|\b(?:your account|sending|outgoing mail)\b.{0,40}"
+    r"(?:suspended|disabled|blocked)|отправител|отправка\b.{0,40}(?:заблокирована|запрещена)"
+)
+"""The server takes nothing from our address or machine.
+
+The Russian is "sender" and "sending is blocked (forbidden)".
+"""
+
+DAILY_LIMIT = (
+    r"(?<![\d.])5\.4\.5\b(?!\.\d)|\bdaily\b|(?:per|a|/) ?day\b|\b24 ?h(?:ours?)?\b|spam limit"
+    r"|submissionquota|relay quota|суточн|дневной лимит|(?:в|за) (?:сутки|день)"
+)
+"""Our mailbox has sent all that it may in a day. The Russian is "daily" and "in a day"."""
+
+RATE_LIMIT = (
+    r"\brate\b|ratelimit|throttl|too (?:many|much|fast|quickly)|slow down|hourly"
+    r"|per (?:\d+ )?(?:second|minute|hour)|(?:send\w*|outgoing|messages?|mails?) (?:limit|quota)"
+    r"|limit (?:is |was |has been )?(?:exceeded|reached)"
+    r"|лимит|слишком (?:много|часто)"
+)
+"""Our mailbox sends too fast. The Russian is "limit" and "too many (often)"."""
+
+SUSPECTED_OF_SPAM = r"under suspicion of spam"
+"""Yandex's answer to every email for a day, once a mailbox has passed its limit."""
+
 BOUNCE_SUBJECT = r"returned mail|undeliver(?:able|ed mail)|mail delivery fail"
 """The start of a bounce's subject."""
 

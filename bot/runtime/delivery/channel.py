@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import datetime
 from enum import StrEnum
 from typing import Protocol
 
@@ -49,6 +50,8 @@ class SendFailure:
     """The parts of a multi-message delivery that were sent before the failure."""
     is_recipient_refused: bool = False
     """Whether a working server refused this recipient, perhaps only for now."""
+    is_outage: bool = False
+    """Whether the channel has paused itself, so that every message waits."""
 
 
 class DeliveryError(Exception):
@@ -57,6 +60,18 @@ class DeliveryError(Exception):
     def __init__(self, failure: SendFailure) -> None:
         super().__init__(f"{failure.outcome}: {failure.detail}")
         self.failure = failure
+
+
+class Pause(Protocol):
+    """An outage for which a channel has stopped sending."""
+
+    @property
+    def since(self) -> datetime:
+        """When the failures began."""
+
+    @property
+    def retry_at(self) -> datetime:
+        """When the channel takes a message again, to see whether the outage is over."""
 
 
 class Channel(Protocol):

@@ -179,6 +179,7 @@ class OutboxWorker(SleepingWorker):
         sending_count = len(self._in_flight) - len(finished)
         free_slots = 0 if self._is_sending_suspect() else MAX_IN_FLIGHT - sending_count
         limit = max(0, min(self._rate_limiter.outbox_capacity(), free_slots))
+        paused_until = self._outages.paused_until(self._channel.name, self._now())
         cooldowns = self._rate_limiter.chat_cooldowns()
         down_channels = self._outages.list_down(self._now())
         routing = ChannelRouting(
@@ -197,6 +198,9 @@ class OutboxWorker(SleepingWorker):
             self._recover_interrupted(store, now)
             context = Context(now, store, self._app)
             timing.postpone_automatic(context)
+            if paused_until:
+                self._has_more_due = False
+                return [], paused_until
             claim = partial(
                 store.outbox.claim,
                 now,

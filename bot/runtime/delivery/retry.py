@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 
-from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, SendFailure, SendOutcome
+from bot.framework.records.models import EmailFault
+from bot.lib.address import EMAIL
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, Pause, SendFailure, SendOutcome
 from storage.outbox import AttemptResult, Delivery, DeliveryState
 
 MIN_RETRY_AFTER_SECONDS = 1.0
@@ -16,6 +19,13 @@ MAX_BACKOFF_SECONDS = 5 * 60.0
 CRASHES_BEFORE_QUARANTINE = 3
 BAD_TOKEN_RETRY_SECONDS = 60.0
 _MAX_BACKOFF_EXPONENT = 10
+
+REFUSED_RECIPIENT_SLOWDOWN = 12
+"""How many times longer the back-off is for a full or busy mailbox, which rarely recovers soon."""
+MAX_EMAIL_REPEATS = 2
+"""How often an email that may have arrived is sent again."""
+DAILY_LIMIT_RETRY_DELAY = timedelta(hours=1)
+"""When a refusal that may be a daily limit is put to the test."""
 
 OUTAGE_THRESHOLD = timedelta(minutes=5)
 """How long a channel must fail before it counts as down, and another one takes over."""
@@ -31,7 +41,10 @@ def decide_retry(
     An unreachable recipient or rejected content is final. A migrated group is retried at once under
     its new id. Otherwise the back-off doubles from 2 s to 300 s, and `jitter` in [0, 1) shortens it
     by up to 25 %. `failure.retry_after` and a rejected token (60 s) override the back-off and do
-    not increase it.
+    not increase it, nor does a channel's own pause.
+
+    An email is given up after MAX_EMAIL_REPEATS uncertain repeats, or when it gets a second
+    doubtful refusal although other emails have gone since the first.
     """
     retry_at = now + timedelta(seconds=_retry_delay_seconds(delivery, failure, jitter))
     failed = AttemptResult(DeliveryState.FAILED, failure.outcome, failure.detail)
@@ -43,16 +56,44 @@ def decide_retry(
             # Without another reason, such as a closed topic, the fault is in what we sent.
             return replace(failed, reason=failure.reason or "payload")
         case SendOutcome.MAYBE_SENT:
+            if not may_repeat(delivery.address.channel, delivery.uncertain_attempts):
+                return replace(failed, reason=EmailFault.UNCONFIRMED, added_uncertain_attempts=1)
             return replace(retry, added_uncertain_attempts=1, added_failed_attempts=1)
     if failure.new_chat_id:
-        # Follow a group to its new id only once, and never into a private chat.
-        is_group = delivery.chat_id < 0 and failure.new_chat_id < 0
-        if delivery.has_moved or not is_group:
-            return replace(failed, reason="migrated")
-        return replace(retry, reason="moved", not_before=now, new_chat_id=failure.new_chat_id)
-    has_fixed_delay = failure.retry_after or failure.outcome is SendOutcome.UNAUTHORISED
-    added_failed_attempts = 0 if has_fixed_delay else 1
-    return replace(retry, added_failed_attempts=added_failed_attempts)
+        return _follow_group(delivery, failure.new_chat_id, failed, now)
+    return _decide_unsent(delivery, failure, retry, now)
+
+
+def _follow_group(
+    delivery: Delivery, new_chat_id: int, failed: AttemptResult, now: datetime
+) -> AttemptResult:
+    """Follow a group to its new id only once, and never into a private chat."""
+    is_group = delivery.chat_id < 0 and new_chat_id < 0
+    if delivery.has_moved or not is_group:
+        return replace(failed, reason="migrated")
+    ready = DeliveryState.READY
+    return replace(failed, state=ready, reason="moved", not_before=now, new_chat_id=new_chat_id)
+
+
+def _decide_unsent(
+    delivery: Delivery, failure: SendFailure, retry: AttemptResult, now: datetime
+) -> AttemptResult:
+    """Adjust the retry of a message that has certainly not arrived."""
+    if failure.reason == EmailFault.DOUBTFUL:
+        if delivery.reason == EmailFault.DOUBTFUL:
+            rejected = SendOutcome.REJECTED
+            return AttemptResult(DeliveryState.FAILED, rejected, failure.detail, EmailFault.REFUSED)
+        return replace(retry, reason=failure.reason, not_before=now + DAILY_LIMIT_RETRY_DELAY)
+    if failure.retry_after or failure.is_outage or failure.outcome is SendOutcome.UNAUTHORISED:
+        return retry
+    if failure.is_recipient_refused:
+        retry = replace(retry, reason=failure.reason)
+    return replace(retry, added_failed_attempts=1)
+
+
+def may_repeat(channel: str, earlier_uncertain_attempts: int) -> bool:
+    """Return whether a message is sent again after one more attempt that may have arrived."""
+    return channel != EMAIL or earlier_uncertain_attempts < MAX_EMAIL_REPEATS
 
 
 def decide_after_crash(
@@ -79,13 +120,18 @@ def _retry_delay_seconds(delivery: Delivery, failure: SendFailure, jitter: float
         return BAD_TOKEN_RETRY_SECONDS
     exponent = min(delivery.failed_attempts, _MAX_BACKOFF_EXPONENT)
     backoff: float = MIN_BACKOFF_SECONDS * 2**exponent
-    return min(backoff, MAX_BACKOFF_SECONDS) * (1 - jitter / 4)
+    delay = min(backoff, MAX_BACKOFF_SECONDS) * (1 - jitter / 4)
+    if failure.is_recipient_refused:
+        return delay * REFUSED_RECIPIENT_SLOWDOWN
+    return delay
 
 
 @dataclass
 class OutageTracker:
     """Tracks in memory which channels are down; shared by all outbox workers."""
 
+    pauses: dict[str, Callable[[], Pause | None]] = field(default_factory=dict)
+    """For each channel that pauses itself, the function that returns its present outage."""
     _first_failure_at: dict[str, datetime] = field(default_factory=dict)
     _last_failure_at: dict[str, datetime] = field(default_factory=dict)
 
@@ -110,6 +156,17 @@ class OutageTracker:
         """Return when the channel began to fail, or None if its last attempt succeeded."""
         return self._first_failure_at.get(channel)
 
+    def paused_until(self, channel: str, now: datetime) -> datetime | None:
+        """Return when the channel's own pause ends; None if it takes messages now."""
+        pause = self._find_pause(channel)
+        if pause and now < pause.retry_at:
+            return pause.retry_at
+        return None
+
+    def _find_pause(self, channel: str) -> Pause | None:
+        find_pause = self.pauses.get(channel)
+        return find_pause() if find_pause else None
+
     def has_failed_lately(self, channel: str, now: datetime) -> bool:
         """Return whether a failure is too recent for the channel to be tried again."""
         failed_at = self._last_failure_at.get(channel)
@@ -119,10 +176,15 @@ class OutageTracker:
         """Return the names of channels that have only failed for OUTAGE_THRESHOLD or longer.
 
         A channel leaves the list OUTAGE_RETRY_DELAY after its last failure, so it is tried again.
+        One that has paused itself stays there until the pause ends.
         """
         down_channels = []
+        for channel in self.pauses:
+            pause = self._find_pause(channel)
+            if pause and pause.since + OUTAGE_THRESHOLD <= now < pause.retry_at:
+                down_channels.append(channel)
         for channel, first_failure_at in self._first_failure_at.items():
             failing_for = self._last_failure_at[channel] - first_failure_at
             if failing_for >= OUTAGE_THRESHOLD and self.has_failed_lately(channel, now):
                 down_channels.append(channel)
-        return down_channels
+        return list(dict.fromkeys(down_channels))

@@ -91,6 +91,7 @@ class InvariantChecker:
         """Return the deliveries to reachable people that should have arrived but did not."""
         exempt_states = {"cancelled", "expired", "quarantined"}
         due = [r for r in self.deliveries if r["state"] not in exempt_states]
+        due = [row for row in due if row["reason"] != "unconfirmed"]
         return [row for row in due if self.is_reachable(row) and not self.accepted_calls(row)]
 
     def unmarked_duplicates(self) -> list[Row]:
@@ -147,7 +148,11 @@ class InvariantChecker:
         assert is_poison <= (row["state"] == "quarantined"), (
             f"not quarantined after three crashes: {row}"
         )
-        if row["state"] == "failed":
+        if row["reason"] == "unconfirmed":
+            assert (row["channel"], row["uncertain_attempts"] >= 3) == (EMAIL, True), (
+                f"given up before an email's second repeat: {row}"
+            )
+        elif row["state"] == "failed":
             assert not self.is_reachable(row), f"failed for a reachable person: {row}"
             assert row["person_id"] in self.unreachable_ids, f"failed without a rejection: {row}"
 

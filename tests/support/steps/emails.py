@@ -34,7 +34,7 @@ class EmailWorld(World):
 async def open_email_world(folder: Path, **settings: object) -> AsyncIterator[EmailWorld]:
     """Yield an empty cluster with the standard test users and its own SMTP server."""
     clock = Clock()
-    async with serve_smtp() as mail, open_smtp_client(mail, clock.now) as smtp_client:
+    async with serve_smtp() as mail, open_smtp_client(mail, clock.now, folder) as smtp_client:
         world_settings = make_settings(
             folder, public_url=PUBLIC_URL, mailbox_authserv_id=AUTHSERV_ID, **settings
         )

@@ -7,18 +7,17 @@ import secrets
 from collections.abc import Callable
 from contextlib import AsyncExitStack
 from dataclasses import replace
-from datetime import UTC, datetime
 from string import ascii_lowercase
 
 from bot.app.admin.checks import load_app_context, probe_email
 from bot.app.admin.engine import select_unchecked_engine
+from bot.app.admin.operator_messages import send_email_once
 from bot.app.admin.smoke_test.findings import Finding, anonymise
 from bot.app.admin.smoke_test.telegram_steps import TelegramTest
 from bot.channels.email.frame import Frame
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.mime import split_sender
 from bot.channels.email.rendering import Attachment, render_email
-from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_configured_client
 from bot.config.data_dir import DataDirLockedError
 from bot.config.errors import FatalError
@@ -105,11 +104,8 @@ async def _send_and_find_email(settings: Settings) -> Finding:
         attachments=(Attachment(FILE_NAME, FILE_CONTENT, "text/plain; charset=utf-8"),),
         is_auto_reply=True,
     )
-    url = settings.mail_url.get_secret_value()
-    smtp = SmtpClient(url, settings.mail_from, now=lambda: datetime.now(UTC))
     try:
-        await smtp.send(Address(EMAIL, address), email)
-        await smtp.close()
+        await send_email_once(settings, Address(EMAIL, address), email)
     except DeliveryError as error:
         problem = f"the server did not accept an email to {address} ({error.failure.detail})"
         remedy = "check that MAIL_FROM exists, and ask the mail provider why"

@@ -9,9 +9,10 @@ import pytest
 from pydantic import SecretStr
 
 from bot.app.admin.checks import list_advice, probe_email
+from bot.app.admin.setup import CheckFailedError, try_mail_servers
 from tests.support.imap_server import serve_imap
 from tests.support.problems import by_code
-from tests.support.smtp_server import SENDER, serve_smtp
+from tests.support.smtp_server import NO_SUCH_USER, POSTFIX_FOREIGN_SENDER, SENDER, serve_smtp
 from tests.support.world import make_settings
 
 
@@ -106,3 +107,25 @@ async def test_a_cyrillic_user_name_reaches_the_imap_server(tmp_path: Path) -> N
         smtp_settings = {"mail_url": SecretStr(smtp.url), "mail_from": SENDER}
         [problem] = await probe_email(make_settings(tmp_path, **smtp_settings, mailbox_url=url))
     assert problem.code == "mailbox-down"  # the server has no such user
+
+
+@pytest.mark.parametrize("command", ["sender_response", "recipient_response"])
+@pytest.mark.parametrize("refusal", [POSTFIX_FOREIGN_SENDER, "554 5.7.1 Access denied"])
+async def test_init_and_check_name_a_refused_sender(
+    tmp_path: Path, command: str, refusal: str
+) -> None:
+    async with serve_smtp() as smtp:
+        setattr(smtp, command, refusal)
+        settings = make_settings(tmp_path, mail_url=SecretStr(smtp.url), mail_from=SENDER)
+        [problem] = await probe_email(settings)
+        with pytest.raises(CheckFailedError, match="refuses the bot as a sender"):
+            await try_mail_servers(settings)
+    assert "MAIL_FROM belongs to the user" in problem.describe()
+    assert refusal[:9] in problem.describe()
+
+
+async def test_a_sender_without_a_mailbox_passes(tmp_path: Path) -> None:
+    async with serve_smtp() as smtp:
+        smtp.rejected_recipients["cluster@example.org"] = NO_SUCH_USER
+        settings = make_settings(tmp_path, mail_url=SecretStr(smtp.url), mail_from=SENDER)
+        assert await probe_email(settings) == []

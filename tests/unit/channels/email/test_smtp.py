@@ -59,7 +59,7 @@ async def test_consecutive_emails_share_a_connection(
         ("552 5.2.2 the mailbox is full", SendOutcome.NOT_SENT),
         ("450 4.2.1 try later", SendOutcome.NOT_SENT),
         ("550 5.7.1 looks like spam", SendOutcome.REJECTED),
-        ("554 5.7.1 Relay access denied", SendOutcome.REJECTED),
+        ("554 5.7.1 Relay access denied", SendOutcome.NOT_SENT),
     ],
 )
 async def test_recipient_rejection_is_classified(
