@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from hashlib import sha256
 
-from bot.framework.records.models import Subject
+from bot.framework.records.models import EmailFault, Subject
 from storage.outbox import DeliveryState
 from storage.sql import Repository
+
+REFUSAL_SHOWN_FOR = timedelta(days=7)
 
 _MESSAGE_ID_PATTERN = re.compile(r"(\d{1,15})\.[0-9a-f]{20}", re.ASCII)
 
@@ -59,6 +61,20 @@ class ClosedAddress:
     """Whether its owner stopped the mail; otherwise it has bounced."""
 
 
+@dataclass(frozen=True)
+class RefusedAddress:
+    """A listed email address that is still written to, although its latest email did not arrive."""
+
+    listing_id: int
+    organisation_id: int
+    organisation: str
+    address: str
+    reason: str
+    """An `EmailFault`."""
+    reply: str
+    """The mail server's words, or "" if there were none."""
+
+
 class EmailRepository(Repository):
     """Email-specific operations on the outbox."""
 
@@ -73,6 +89,12 @@ class EmailRepository(Repository):
     def list_closed_addresses(self) -> list[ClosedAddress]:
         """Return the closed addresses, once for each listing with a participant, oldest first."""
         return self._sql.list_of("list_closed_addresses", ClosedAddress)
+
+    def list_refused_addresses(self, now: datetime) -> list[RefusedAddress]:
+        """Return each listing's latest refusal, unless it is older than REFUSAL_SHOWN_FOR."""
+        since = now - REFUSAL_SHOWN_FOR
+        refusals = self._sql.list_of("list_refused_addresses", RefusedAddress, since=since)
+        return list({refusal.listing_id: refusal for refusal in refusals}.values())
 
     def find_by_message_id(self, message_id: str) -> OutboxEmail | None:
         """Return our email with this Message-ID local part; None if unknown or forged."""
@@ -131,7 +153,7 @@ class EmailRepository(Repository):
         sent by email, as after an earlier bounce.
         """
         state = DeliveryState.READY if fallback_channel else DeliveryState.FAILED
-        reason = "unreachable" if is_address_gone else "bounced"
+        reason = "unreachable" if is_address_gone else EmailFault.BOUNCED
         changed = self._sql.change(
             "mark_email_bounced",
             id=email.id,

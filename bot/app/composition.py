@@ -166,7 +166,7 @@ class App:
         await self.database.close()
 
 
-def build_app(  # noqa: PLR0913 - named options
+def build_app(  # noqa: PLR0913, PLR0915 - named options, and one step for each component
     settings: Settings,
     client: BotApiClient,
     database: Database,
@@ -229,6 +229,7 @@ def build_app(  # noqa: PLR0913 - named options
         metrics=cluster_metrics.for_updates(TELEGRAM),
     )
 
+    outages = OutageTracker({EMAIL: smtp_client.find_outage} if smtp_client else {})
     create_outbox = partial(
         OutboxWorker,
         database,
@@ -236,7 +237,7 @@ def build_app(  # noqa: PLR0913 - named options
         now=now,
         failpoints=failpoints,
         metrics=cluster_metrics,
-        outages=OutageTracker({EMAIL: smtp_client.find_outage} if smtp_client else {}),
+        outages=outages,
     )
     outbox = create_outbox(
         TelegramChannel(sender),
@@ -262,7 +263,9 @@ def build_app(  # noqa: PLR0913 - named options
     for name, send in direct_senders.items():
         if name in context.channels:
             account_messengers.append(
-                AccountMessageWorker(database, name, send, app_context=context, now=now)
+                AccountMessageWorker(
+                    database, name, send, app_context=context, now=now, outages=outages
+                )
             )
 
     def wake_outboxes() -> None:

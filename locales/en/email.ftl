@@ -183,6 +183,7 @@ email-stopped-title = No more emails
 email-stopped-text = We no longer write to { $address }. If you change your mind, ask for a sign-in code for this address on the website and enter it: the emails will resume.
 email-stop-invalid = This link no longer works. If emails still arrive, use the link in the latest one.
 email-stopped-task = The owner of { $address } has stopped our emails
+email-refused-task = An email has not reached { $address }
 email-bounced-task = The address { $address } does not exist
 email-closed-task-hint = enter another address, or remove the person from the list
 email-closed-open = Correct the address

@@ -31,7 +31,7 @@ problem-email-down = { $cause ->
     [no-passwords] Email cannot be sent: the provider in MAIL_URL takes no passwords, as is the case with Microsoft 365. Give the bot a mailbox at another provider.
     [login] Email cannot be sent: the mail server refuses the bot’s login. Check the user and password in MAIL_URL; many providers want an app password. The server says: { $detail }
     [sender] Email cannot be sent: the mail server refuses the bot as a sender. Check that MAIL_FROM belongs to the user in MAIL_URL, and that the provider has not blocked the mailbox or this machine. The server says: { $detail }
-    [rate-limit] Email waits: the provider refuses to send so many emails so fast. The bot tries again every few minutes. Set the pace of email to the provider’s limit. The server says: { $detail }
+    [rate-limit] Email waits: the provider refuses to send so many emails so fast. The bot tries again every few minutes. Set MAIL_PACE to the provider’s limit. The server says: { $detail }
     [daily-limit] Email waits: the mailbox has reached its daily limit, or the provider takes its emails for spam. Each attempt can prolong the block, so the next is at { $until }. If this recurs, ask the provider for a higher limit. The server says: { $detail }
     [busy] Email waits: the mail server takes none for now. The bot tries again every few minutes. If this lasts, ask the provider. The server says: { $detail }
    *[no-answer] Email cannot be sent: the mail server does not answer. Check the host and port in MAIL_URL, and the server’s certificate. The error: { $detail }

@@ -261,6 +261,12 @@ call-list-empty = There is nobody to call
 call-list-empty-hint = Everybody has got the message, and no answer is missing.
 call-list-person = { $person }, { $phone }
 call-list-nobody = no representative and no phone number
+email-fault-mailbox-full = the mailbox is full; we keep trying
+email-fault-deferred = the mail server has put the email off; we keep trying
+email-fault-refused = the mail server has refused the email
+email-fault-unconfirmed = the mail server never confirmed the email, which may not have arrived
+email-fault-bounced = the email came back; the bot’s mailbox has the report
+email-fault-with-reply = { $reason } ({ $reply })
 
 pending-whom-to-phone = <b>Please call: messages do not reach { $count } { $count ->
         [one] organisation

@@ -270,6 +270,12 @@ call-list-empty = Звонить некому
 call-list-empty-hint = Все получили сообщение, и ничьего ответа мы не ждём.
 call-list-person = { $person }, { $phone }
 call-list-nobody = нет ни представителя, ни телефона
+email-fault-mailbox-full = ящик переполнен; повторяем попытки
+email-fault-deferred = почтовый сервер пока не принял письмо; повторяем попытки
+email-fault-refused = почтовый сервер отклонил письмо
+email-fault-unconfirmed = почтовый сервер не подтвердил приём письма, оно могло не дойти
+email-fault-bounced = письмо вернулось; отчёт лежит в ящике бота
+email-fault-with-reply = { $reason } ({ $reply })
 
 pending-whom-to-phone = <b>Позвоните: сообщения не доходят до { $count } { $count ->
         [one] организации

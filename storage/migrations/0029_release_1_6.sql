@@ -261,3 +261,13 @@ UPDATE outbox SET body =
         '"main_columns": 8, ', ''),
         '"main_columns": 9, ', '')
 WHERE body LIKE '%"main_columns": %';
+
+-- =============================================================================
+-- Email survives a provider's refusals
+-- =============================================================================
+
+-- How many attempts to send the message may have arrived.
+ALTER TABLE account_messages ADD COLUMN uncertain_attempts BIGINT NOT NULL DEFAULT 0;
+
+CREATE INDEX outbox_refused_emails ON outbox (person_id, id)
+WHERE reason IN ('mailbox full', 'deferred', 'doubtful', 'refused', 'unconfirmed', 'bounced');

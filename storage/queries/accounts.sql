@@ -71,17 +71,21 @@ DELETE FROM sign_in_codes;
 
 -- name: insert_account_message!
 -- Queue a message for one exact address. It is due at once.
-INSERT INTO account_messages (channel, address, body, not_before, expires_at)
-VALUES (:channel, :value, :body, :now, :expires_at);
+INSERT INTO account_messages (channel, address, body, not_before, expires_at, uncertain_attempts)
+VALUES (:channel, :value, :body, :now, :expires_at, :uncertain_attempts);
 
 -- name: find_next_account_message^
--- Find the channel's account message that is due first.
-SELECT id, address, body, not_before, expires_at FROM account_messages
-WHERE channel = :channel ORDER BY not_before, id LIMIT 1;
+-- Find the channel's account message that is due first. Of those that are due now, one to a stranger goes last.
+SELECT m.id, m.address, m.body, m.not_before, m.expires_at, m.uncertain_attempts FROM account_messages m
+WHERE m.channel = :channel
+ORDER BY CASE WHEN m.not_before <= :now AND EXISTS (
+    SELECT 1 FROM identities i WHERE i.channel = m.channel AND i.address = m.address
+) THEN 0 ELSE 1 END, m.not_before, m.id
+LIMIT 1;
 
 -- name: postpone_account_message!
 -- Postpone an account message after a failure that may be temporary.
-UPDATE account_messages SET not_before = :until WHERE id = :id;
+UPDATE account_messages SET not_before = :until, uncertain_attempts = uncertain_attempts + :uncertain_attempts WHERE id = :id;
 
 -- name: delete_account_message!
 -- Delete an account message that was sent or given up.

@@ -19,6 +19,25 @@ WHERE i.channel = 'email' AND i.unreachable_since IS NOT NULL
     AND l.person_id = i.person_id AND l.ended_at IS NULL AND o.id = l.organisation_id AND o.status <> 'former'
 ORDER BY l.id;
 
+-- name: list_refused_addresses
+-- List the participants' listings whose open address has refused an email since :since, and has taken none after it.
+-- Full scan: partial index of refused emails.
+SELECT l.id AS listing_id, o.id AS organisation_id, o.short_name AS organisation, i.address, d.reason, a.detail AS reply
+FROM outbox d
+CROSS JOIN outbox_attempts a
+CROSS JOIN identities i
+CROSS JOIN listings l
+CROSS JOIN organisations o
+WHERE d.reason IN ('mailbox full', 'deferred', 'doubtful', 'refused', 'unconfirmed', 'bounced')
+    AND a.id = (SELECT max(b.id) FROM outbox_attempts b WHERE b.outbox_id = d.id) AND a.started_at > :since
+    AND i.person_id = d.person_id AND i.channel = 'email' AND i.unreachable_since IS NULL
+    AND l.person_id = d.person_id AND l.ended_at IS NULL AND o.id = l.organisation_id AND o.status <> 'former'
+    AND NOT EXISTS (
+        SELECT 1 FROM outbox later
+        WHERE later.person_id = d.person_id AND later.channel = 'email' AND later.state = 'sent' AND later.finished_at > a.started_at
+    )
+ORDER BY a.id;
+
 -- name: find_first_email_about^
 -- Find the first earlier email to the person about the same record.
 SELECT d.id, d.person_id, d.body, d.subject_type, d.subject_id, p.ref, p.language

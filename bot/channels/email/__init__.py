@@ -4,6 +4,7 @@ Going out, `channel` takes a screen from the outbox, and `composer` builds the e
 recipient: `links` signs the links of its buttons and files, `content` arranges its blocks, `frame`
 adds the letterhead, greeting and signature, and `rendering` writes the subject, text and HTML.
 `attachments` builds its calendar file, `mime` builds the message, and `smtp` sends it.
+`refusals` says whose fault a failure is, and `outage` how long the server is then left alone.
 
 Coming in, `poller` fetches unread emails through `imap`. `parser` reads each of them, with the
 help of `body` and `bounces`. `inbound` passes it to the dispatcher like a chat message, after

@@ -63,13 +63,14 @@ class SmtpFailure:
     """The code of the server's reply; 0 if there was none."""
     text: str
     """The reply or the network's error on one line, without addresses."""
+    is_timeout: bool
 
     @classmethod
     def of(cls, error: Exception, stage: Stage) -> SmtpFailure:
         code = max(getattr(error, "code", 0), 0)
         text = str(getattr(error, "message", "")) or type(error).__name__
         text = ADDRESS.sub("…", text[:MAX_REPLY_CHARS])
-        return cls(stage, code, " ".join(text.split()))
+        return cls(stage, code, " ".join(text.split()), isinstance(error, TimeoutError))
 
     @property
     def detail(self) -> str:
@@ -98,6 +99,8 @@ class Verdict:
 
 def judge_recipient(failure: SmtpFailure) -> Verdict | None:
     """Return the meaning of a failure at RCPT; None if it takes `compare_with_own_address`."""
+    if failure.is_timeout:  # the server may be looking up a dead domain
+        return Verdict(_as_own_failure(failure))
     if not failure.code:
         return Verdict(SendFailure(SendOutcome.NOT_SENT, detail=failure.detail), Cause.NO_ANSWER)
     verdict = _judge_by_words(failure)

@@ -291,9 +291,13 @@ class EmailLogin:
         on_card = await self.actions.database.read(lambda store: store.people.as_stored(address))
         frame = Frame.of_cluster(self.actions.pages.app_context, Language(message.language))
 
-        def queue(context: Context) -> None:
+        def queue(outcome: SendOutcome, context: Context) -> None:
             context.store.account_messages.add(
-                on_card, message.to_json(), now=context.now, expires_at=context.now + rules.CODE_TTL
+                on_card,
+                message.to_json(),
+                now=context.now,
+                expires_at=context.now + rules.CODE_TTL,
+                may_have_arrived=outcome is SendOutcome.MAYBE_SENT,
             )
 
         try:
@@ -301,7 +305,7 @@ class EmailLogin:
         except DeliveryError as error:
             log.warning("sign-in email failed", reason=error.failure.detail)
             if error.failure.outcome not in PERMANENT_OUTCOMES:
-                await _transact(self.actions, queue)
+                await _transact(self.actions, partial(queue, error.failure.outcome))
             return error.failure.outcome
         return SendOutcome.DONE
 

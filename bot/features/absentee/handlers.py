@@ -119,6 +119,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         becomes_card=services.has_outcome_for_reader,
         is_stated_in_full=True,
         is_emailed_first=True,
+        is_notice_obsolete=services.is_counted,
         for_invited=views.for_late_representative,
         amend_correction=views.amend_correction,
         cancellation_notice=lambda _context, vote: views.cancellation_notice(vote),

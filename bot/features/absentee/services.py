@@ -69,6 +69,10 @@ def get(context: Context, vote_id: int) -> AbsenteeVote:
     return require_target(find(context, vote_id))
 
 
+def is_counted(context: Context, vote_id: int) -> bool:
+    return context.store.meetings.get(vote_id).closed_at is not None
+
+
 def audience(context: Context, vote: AbsenteeVote) -> Audience:
     """Return who gets the notice: the people of the organisations on the roll.
 

@@ -167,6 +167,8 @@ class Messages(Generic[R]):
     """Whether its notice says all that its page does, so that an email needs no "Open" button."""
     is_emailed_first: bool = False
     """Whether emails about it overtake other broadcasts, which may take an hour to go out."""
+    is_notice_obsolete: Callable[[Context, int], bool] = lambda _context, _record_id: False
+    """Whether a notice that is still queued, as after an outage, is no longer to be sent."""
     useful_until: Callable[[R], datetime | None] = lambda _record: None
     """Returns when it is over, after which nobody is told of a correction."""
     correction_news: Callable[[Context, R, Sequence[Change]], Text | None] = (

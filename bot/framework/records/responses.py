@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from enum import Enum, auto
 from itertools import repeat
+from typing import TYPE_CHECKING
 
 from bot.framework.acting import ActingFor
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
@@ -25,6 +26,7 @@ from bot.framework.records.models import (
     Audience,
     Contact,
     Delivered,
+    EmailFault,
     Progress,
     Record,
     Response,
@@ -64,6 +66,9 @@ from bot.framework.stamps import HarmlessEntry, list_wordings
 from bot.lib.parsing.rich_text import html_to_text_with_urls, strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
+
+if TYPE_CHECKING:
+    from storage.emails import RefusedAddress
 
 FIRST_REMINDER_WORKING_DAYS = 3
 REMIND_JOB = "remind of request"
@@ -710,6 +715,16 @@ _CALL_GROUP_CAPTIONS = {
 }
 
 
+_EMAIL_FAULT_TEXTS = {
+    EmailFault.MAILBOX_FULL: Text("email-fault-mailbox-full"),
+    EmailFault.DEFERRED: Text("email-fault-deferred"),
+    EmailFault.DOUBTFUL: Text("email-fault-deferred"),
+    EmailFault.REFUSED: Text("email-fault-refused"),
+    EmailFault.UNCONFIRMED: Text("email-fault-unconfirmed"),
+    EmailFault.BOUNCED: Text("email-fault-bounced"),
+}
+
+
 def _find_call_group(delivery: Delivered, response: Response | None) -> _CallGroup | None:
     """Return None if there is no reason to call the organisation."""
     if response and response.answered_at:
@@ -721,9 +736,25 @@ def _find_call_group(delivery: Delivered, response: Response | None) -> _CallGro
     return None
 
 
-def _call_row(context: Context, record: Record, contact: Contact, response: Response | None) -> Row:
+def describe_refusal(refused: RefusedAddress) -> Text:
+    """Say why an email did not arrive, in plain words and then in the mail server's."""
+    reason = _EMAIL_FAULT_TEXTS[EmailFault(refused.reason)]
+    if refused.reply:
+        return Text.of("email-fault-with-reply", reason=reason, reply=refused.reply)
+    return reason
+
+
+def _call_row(
+    context: Context,
+    record: Record,
+    contact: Contact,
+    response: Response | None,
+    refusal: Text | None = None,
+) -> Row:
     avatar = Avatar(contact.organisation, is_organisation=True)
     row = Row(contact.organisation, [_describe_contact(contact)], lead=avatar)
+    if refusal:
+        row = Row(contact.organisation, [joined(_describe_contact(contact), refusal)], lead=avatar)
     if response is None:
         return row
     entry_button = type_of(context, record).responding.entry_button(record, response)
@@ -800,8 +831,13 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         if group is not None:
             groups[group].append(contact)
 
+    refusals = {}
+    for refused in request.store.emails.list_refused_addresses(request.now):
+        refusals[refused.organisation_id] = describe_refusal(refused)
+
     def to_row(contact: Contact) -> Row:
-        return _call_row(request, record, contact, responses_by_id.get(contact.organisation_id))
+        response = responses_by_id.get(contact.organisation_id)
+        return _call_row(request, record, contact, response, refusals.get(contact.organisation_id))
 
     missing = [each for each in _missing(responses) if each.organisation_id in deliveries_by_id]
     blocks: list[Block] = [_call_list_heading(request, record, len(missing), asks=bool(responses))]

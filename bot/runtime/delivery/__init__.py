@@ -14,6 +14,9 @@ Telegram comes first. If it refuses the address, or has failed for five minutes,
 email instead. Only a channel's own refusal is final: any other failure, such as a relay's HTML page
 with the status 403, is an outage and is retried.
 
+The SMTP client pauses itself while the server refuses all email (`bot.channels.email.outage`). Its
+worker then claims nothing.
+
 Sign-in codes and other messages to one exact address do not pass through here. They are sent by
 `bot.runtime.workers.account_messages`.
 """

@@ -22,6 +22,7 @@ from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
 from bot.framework.records.access import check_may_receive
 from bot.framework.records.copies import UPDATE_COPIES_JOB, schedule_posts
+from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
@@ -179,7 +180,6 @@ class OutboxWorker(SleepingWorker):
         sending_count = len(self._in_flight) - len(finished)
         free_slots = 0 if self._is_sending_suspect() else MAX_IN_FLIGHT - sending_count
         limit = max(0, min(self._rate_limiter.outbox_capacity(), free_slots))
-        paused_until = self._outages.paused_until(self._channel.name, self._now())
         cooldowns = self._rate_limiter.chat_cooldowns()
         down_channels = self._outages.list_down(self._now())
         routing = ChannelRouting(
@@ -198,7 +198,7 @@ class OutboxWorker(SleepingWorker):
             self._recover_interrupted(store, now)
             context = Context(now, store, self._app)
             timing.postpone_automatic(context)
-            if paused_until:
+            if paused_until := self._find_end_of_pause(store, now):
                 self._has_more_due = False
                 return [], paused_until
             claim = partial(
@@ -230,6 +230,19 @@ class OutboxWorker(SleepingWorker):
         for delivery in claimed:
             self._start_send(delivery)
         return next_work_at
+
+    def _find_end_of_pause(self, store: Store, now: datetime) -> datetime | None:
+        """Return until when an outage keeps the queue waiting; None if it may send.
+
+        A code gets the first attempt after a pause, since the server may take only a few emails.
+        """
+        pause = self._outages.find_pause(self._channel.name)
+        if pause is None:
+            return None
+        code = store.account_messages.find_next(self._channel.name, now)
+        if now < pause.retry_at or (code and code.not_before <= now):
+            return pause.retry_at
+        return None
 
     def _record_result(
         self, store: Store, delivery: Delivery, result: AttemptResult, now: datetime
@@ -498,6 +511,8 @@ def prepare_message(
         return None
     try:
         with context.store.savepoint():
+            if kind.is_whole_card and _is_notice_obsolete(context, message.subject):
+                return None
             if not message.is_for_group:
                 check_may_receive(context.as_person(message.person_id), kind, message.subject)
             return _apply_before_send(context, kind, message, is_email=is_email)
@@ -508,6 +523,12 @@ def prepare_message(
     except BaseException as error:
         log.exception("before_send hook failed", kind=message.kind, exc_info=error)
         return message.body
+
+
+def _is_notice_obsolete(context: Context, subject: Subject | None) -> bool:
+    if subject is None or subject.type not in context.app.features.record_types:
+        return False
+    return type_of(context, subject).messages.is_notice_obsolete(context, subject.id)
 
 
 def _apply_before_send(

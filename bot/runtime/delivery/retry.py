@@ -158,14 +158,15 @@ class OutageTracker:
 
     def paused_until(self, channel: str, now: datetime) -> datetime | None:
         """Return when the channel's own pause ends; None if it takes messages now."""
-        pause = self._find_pause(channel)
+        pause = self.find_pause(channel)
         if pause and now < pause.retry_at:
             return pause.retry_at
         return None
 
-    def _find_pause(self, channel: str) -> Pause | None:
-        find_pause = self.pauses.get(channel)
-        return find_pause() if find_pause else None
+    def find_pause(self, channel: str) -> Pause | None:
+        """Return the channel's own outage, which lasts until a message has gone through."""
+        find = self.pauses.get(channel)
+        return find() if find else None
 
     def has_failed_lately(self, channel: str, now: datetime) -> bool:
         """Return whether a failure is too recent for the channel to be tried again."""
@@ -180,7 +181,7 @@ class OutageTracker:
         """
         down_channels = []
         for channel in self.pauses:
-            pause = self._find_pause(channel)
+            pause = self.find_pause(channel)
             if pause and pause.since + OUTAGE_THRESHOLD <= now < pause.retry_at:
                 down_channels.append(channel)
         for channel, first_failure_at in self._first_failure_at.items():
