@@ -36,7 +36,8 @@ MAX_CONNECTIONS = 4
 """The most connections at once. With only one, a slow delivery would delay sign-in codes."""
 
 IDLE_TIMEOUT_SECONDS = 10.0
-CHECK_INTERVAL = timedelta(minutes=1)
+CHECK_INTERVAL = timedelta(hours=1)
+"""How often the login is checked while it works. Providers limit logins too."""
 
 
 class _StepFailedError(Exception):
@@ -92,8 +93,12 @@ class SmtpClient:
             with suppress(DeliveryError):
                 await self.check_login()
             checked_at = self._now()
-            while abs(self._now() - checked_at) < CHECK_INTERVAL:  # noqa: ASYNC110 - the clock may be moved
+            while not self._is_check_due(checked_at):  # noqa: ASYNC110 - the clock may be moved
                 await asyncio.sleep(1)
+
+    def _is_check_due(self, checked_at: datetime) -> bool:
+        interval = MAX_PAUSE if self.find_outage() else CHECK_INTERVAL
+        return abs(self._now() - checked_at) >= interval
 
     async def send(self, to: Address, email: OutgoingEmail) -> None:
         """Send one email, reusing an idle connection if there is one.

@@ -7,7 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.framework.request import Context
+from bot.features.people.applications.services import DECIDED
+from bot.framework.request import Context, Request
+from bot.framework.screen import Text, screen
+from bot.lib.address import email_address
 from bot.lib.pace import parse_pace
 from bot.runtime.workers import monitor
 from bot.sandbox.demo.cluster import start_and_consent
@@ -15,8 +18,19 @@ from tests.support import users
 from tests.support.labels import has_text, ru
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
-from tests.support.steps.emails import EmailWorld, email_text, open_email_world
-from tests.support.steps.people import list_by_email, register_organisers
+from tests.support.steps.emails import (
+    ANNA_EMAIL,
+    EmailWorld,
+    email_text,
+    link_email,
+    open_email_world,
+)
+from tests.support.steps.people import (
+    as_organiser,
+    list_by_email,
+    register_organisers,
+    submit_application,
+)
 from tests.support.web_client import WebClient, WebSite, find_emailed_code
 from tests.support.world import World
 
@@ -141,6 +155,25 @@ async def test_strangers_get_a_tenth_of_the_pace_and_fifty_a_day(world: EmailWor
     assert len(world.mail.emails_to("applicant@example.org")) == 1
 
 
+async def test_notice_to_an_applicant_waits_for_the_strangers_share(world: EmailWorld) -> None:
+    await submit_application(world, users.participant(2))
+    await link_email(world, users.APPLICANT)
+    for email in ("a@example.org", "b@example.org"):
+        await ask_for_code(world, email)
+
+    def notify(request: Request) -> None:
+        applicant = request.store.people.find_by_address(email_address(ANNA_EMAIL))
+        request.notify(applicant, screen(Text("start-not-open")), kind=DECIDED, key="1")
+
+    await as_organiser(world, notify)
+    await send_announcement(world, NEWS)
+    await pass_minutes(world, 15)
+    assert not world.mail.emails_to(ANNA_EMAIL)
+    assert len(readers_of(world, NEWS)) == 16
+    await pass_minutes(world, 12)
+    assert len(world.mail.emails_to(ANNA_EMAIL)) == 1
+
+
 async def test_strangers_pay_for_addresses_that_do_not_exist(world: EmailWorld) -> None:
     dead = ["a@example.org", "b@example.org"]
     world.mail.rejected_recipients = dict.fromkeys(dead, NO_SUCH_USER)
@@ -156,6 +189,23 @@ async def test_code_that_the_server_puts_off_is_sent_later_and_works(world: Emai
     await pass_minutes(world, 5)
     [email] = world.mail.emails_to(MEMBERS[0])
     assert ru("consent-agree") in await anna.types_code(find_emailed_code(email_text(email)))
+
+
+@pytest.mark.parametrize("world", ["60/min"], indirect=True)
+async def test_listed_persons_code_is_the_first_email_after_an_outage(world: EmailWorld) -> None:
+    world.mail.responses = ["451 4.7.1 Ratelimit exceeded, try again later"] * 100
+    await send_announcement(world, NEWS)
+    await pass_minutes(world, 2)
+    for email in ("stranger@example.org", MEMBERS[-1], MEMBERS[-2]):
+        await ask_for_code(world, email)
+    await pass_minutes(world, 5)
+    world.mail.responses.clear()
+    await pass_minutes(world, 8)
+
+    first_two = world.mail.received[:2]
+    assert [to for to, _ in first_two] == [MEMBERS[-1], MEMBERS[-2]]
+    assert all(find_emailed_code(email_text(email)) for _, email in first_two)
+    assert readers_of(world, NEWS) == sorted(MEMBERS)
 
 
 async def test_queue_that_keeps_its_pace_is_no_problem(world: EmailWorld) -> None:
