@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly.models import Meeting
+from bot.features.assembly.operations.corrections import check_may_become_final
 from bot.features.minutes import notices, signers, signing
 from bot.features.minutes.models import AwaitedScan, Content, Edition, ReplacedScan
 from bot.features.minutes.state import MinutesState, load_state
@@ -49,9 +50,11 @@ def add_scan(request: Request, meeting: Meeting, number: int, references: str) -
     """Take the signed paper as the signature.
 
     Raises:
-        Refusal: As `get_scannable`, or if one of the files has failed to arrive.
+        Refusal: As `get_scannable` and `check_may_become_final`, or if a file has failed to arrive.
     """
-    edition, _content = get_scannable(load_state(request, meeting), number)
+    state = load_state(request, meeting)
+    edition, _content = get_scannable(state, number)
+    check_may_become_final(request, state.ballots)
     _receive(request, edition, AwaitedScan(references, request.actor.id))
 
 

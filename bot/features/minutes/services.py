@@ -10,6 +10,7 @@ from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
+from bot.features.assembly.operations.corrections import check_may_become_final
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.minutes import messages, notices, register, signers
 from bot.features.minutes.content import collect, name_person, with_current_dissents
@@ -74,6 +75,7 @@ def check_may_issue(request: Request, state: MinutesState) -> None:
         raise Refusal("minutes-not-issuer")
     if refusal := state.find_obstacle(request.now):
         raise refusal
+    check_may_become_final(request, state.ballots)
 
 
 def issue(

@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.cards import redraw_business
+from bot.features.assembly.operations.corrections import check_may_become_final
 from bot.features.minutes import notices, register, signers
 from bot.features.minutes.content import fingerprint, list_dissents
 from bot.features.minutes.differences import name_topics
@@ -45,6 +46,7 @@ def sign(request: Request, meeting: Meeting, number: int, seen: int) -> None:
         raise Refusal("minutes-not-signer")
     if fingerprint(content, list_dissents(request, meeting.id, content)) != seen:
         raise Refusal("minutes-have-new-dissent")
+    check_may_become_final(request, state.ballots)
     actor = request.actor
     name = signers.identify(request, actor.id)
     edition = replace(

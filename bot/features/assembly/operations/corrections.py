@@ -32,6 +32,7 @@ from bot.framework.confirmation import Confirmation, require_agreement
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, Heading, Marker, Screen, Text, lines
+from bot.lib.refusal import Refusal
 
 
 @dataclass(frozen=True)
@@ -182,6 +183,24 @@ def _check_is_possible(request: Request, old: _Count, new: _Count, question: Que
         step = Button(Text("correction-cancel-round"), RemoveRecord.of(later))
         reason = Text.of("correction-breaks-round", question=words)
         refuse(request, reason, [*question.instead, step])
+
+
+def check_may_become_final(request: Request, ballots: Sequence[Ballot]) -> None:
+    """Raise Refusal, with the remedy, if a result that awaits the signature is impossible.
+
+    No correction leaves one so, but upgraded data may have one.
+    """
+    for ballot in ballots:
+        if not ballot.awaits_signature:
+            continue
+        count = _load_count(request, ballot)
+        words = _name_ballot(request, ballot)
+        if count.surplus_papers:
+            raise Refusal("correction-spoilt-papers", question=words)
+        if ballot.previous_id:
+            earlier = _load_count(request, request.store.ballots.get(ballot.previous_id))
+            if earlier.due_round != (ballot.option_keys, ballot.seats):
+                raise Refusal("correction-spoilt-round", question=words)
 
 
 def refuse(request: Request, reason: Text, steps: Sequence[Button]) -> None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.features.assembly.callbacks import NextRoundInHall, ShowBallot
+from bot.features.assembly.callbacks import IssueMinutes, NextRoundInHall, ShowBallot
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
@@ -16,7 +16,7 @@ from bot.features.assembly.models import (
     Presence,
     Procedure,
 )
-from bot.features.assembly.operations import ballots, votes
+from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.meetings.attendance.callbacks import (
     AddGuest,
     NameAttendee,
@@ -286,3 +286,41 @@ async def test_edited_notes_say_what_becomes_of_the_minutes(world, meeting, fiel
     assert "Собраться в марте" in await world.presses_keys(ORGANISER, "record-save")
     await minutes.open_minutes(world, meeting, CHAIR)
     assert ru("minutes-sign") not in world.labels(CHAIR)
+
+
+async def test_surplus_papers_of_an_earlier_version_are_not_signed(world, meeting, monkeypatch):
+    ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.PAPER)
+
+    def spoil(request):
+        votes.enter_paper_count(request, ballot, PaperCount(5, 0, {"for": 5}))
+        attendance.remove_attendance(
+            request, meeting, request.store.seats.list_for(meeting.id, [5])
+        )
+
+    await as_organiser(world, spoil)
+    with monkeypatch.context() as earlier_version:
+        earlier_version.setattr(
+            "bot.features.minutes.services.check_may_become_final", lambda *_: None
+        )
+        await minutes.issue_minutes(world, meeting)
+
+    shown = await minutes.sign_minutes(world, meeting, CHAIR)
+    assert "бюллетеней больше" in f"{world.alert(CHAIR)} {shown}"
+    assert await world.rows("SELECT final_at FROM ballots") == [(None,)]
+
+
+async def test_a_needless_round_of_an_earlier_version_must_be_cancelled(world, meeting):
+    first = await elect_one_of_two(world, meeting)
+    second = await open_next_round(world, first, meeting)
+    await assembly.enter_hands(world, second, dict.fromkeys(range(1, 6), "B"))
+    await assembly.close_ballot(world, second)
+    await assembly.enter_hands(world, first, {5: "AB"})
+
+    shown = await press(world, ORGANISER, IssueMinutes(meeting.id))
+    assert "тур 2: этот тур не следует" in f"{world.alert(ORGANISER)} {shown}"
+
+    await press(world, ORGANISER, RemoveRecord.of(second))
+    await world.says(ORGANISER, "Ошибка в первом туре")
+    await world.presses_keys(ORGANISER, "ballot-cancel-yes")
+    await issue_and_sign(world, meeting)
+    assert await list_council(world) == [1, 2]
