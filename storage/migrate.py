@@ -1,7 +1,8 @@
 """Upgrades the database schema by applying each numbered .sql file once.
 
 A database's schema version is the number of the last file applied to it. A new database gets all
-the files, whose numbers begin at 25. An existing one is upgraded only from OLDEST_VERSION on.
+the files, whose numbers begin at 25 with the whole schema of release 1.2. A database of that or an
+earlier release gets what it lacks from the folder `until_1_2` in place of that first file.
 
 The views are in `views.sql`. They are dropped before a migration and created after the last one,
 because PostgreSQL fixes a view's columns when it is created, and refuses to change a column that a
@@ -13,6 +14,7 @@ from __future__ import annotations
 import re
 import sqlite3
 import zlib
+from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
@@ -21,8 +23,7 @@ from storage.sql import RawConnection
 MIGRATIONS_DIR = Path(__file__).parent / "migrations"
 FIRST_VERSION = 25
 """The number of the file with the whole schema."""
-OLDEST_VERSION = 26
-"""The version of the databases that release 1.3.0 created or has served."""
+_EARLY_FOLDER = "until_1_2"
 LAST_VERSION_WITH_VIEWS = 27
 """The migrations up to this one create and drop views themselves, and expect to find them."""
 _APPLICATION_ID = 936127192
@@ -30,6 +31,9 @@ _APPLICATION_ID = 936127192
 _LOCK_TIMEOUT_SECONDS = 60
 """How long a process waits for another one's migration, which includes copying the database."""
 _VIEW_NAME = re.compile(r"^(?:CREATE VIEW|DROP VIEW IF EXISTS) (\w+)", re.MULTILINE)
+
+BeforeMigration = Callable[[RawConnection, int], None]
+"""Is called with the number of each migration, just before it and in its transaction."""
 
 
 class SchemaError(Exception):
@@ -48,8 +52,8 @@ class UnsupportedSchemaError(SchemaError):
     """No migration can upgrade the database, for example because its own were edited since."""
 
 
-class ObsoleteSchemaError(UnsupportedSchemaError):
-    """The database comes from a release before 1.3.0."""
+def do_nothing(_connection: RawConnection, _version: int) -> None:
+    """Serve as the `BeforeMigration` of a database whose rows nobody needs to see."""
 
 
 def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
@@ -57,7 +61,9 @@ def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
     return [(int(path.name[:4]), path) for path in sorted(folder.glob("[0-9]*.sql"))]
 
 
-def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
+def migrate(
+    database: Path, folder: Path = MIGRATIONS_DIR, *, before_each: BeforeMigration = do_nothing
+) -> list[int]:
     """Create or upgrade a database and return the versions that were applied.
 
     An existing database is first backed up to `<name>.before-<version>`. The migrations and the
@@ -82,7 +88,7 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
             if pending and schema_version(connection, folder):
                 next_version, _path = pending[0]
                 _back_up(database, backup_name=f"{database.name}.before-{next_version:04}")
-            _apply(connection, pending)
+            _apply(connection, pending, before_each)
             create_views(connection, folder)
         return [version for version, _ in pending]
 
@@ -93,6 +99,8 @@ def create_schema(connection: sqlite3.Connection, version: int) -> None:
     latest_version, _path = migrations[-1]
     if version > latest_version:
         raise NewerSchemaError
+    if version < FIRST_VERSION:
+        migrations = list_migrations(MIGRATIONS_DIR / _EARLY_FOLDER)
     _apply(connection, [(number, path) for number, path in migrations if number <= version])
     if version == latest_version:  # the views may not fit an earlier one
         create_views(connection, MIGRATIONS_DIR)
@@ -145,6 +153,8 @@ def list_migrations_after(current_version: int, folder: Path) -> list[tuple[int,
     latest_version, _path = migrations[-1]
     if current_version > latest_version:
         raise NewerSchemaError
+    if 0 < current_version <= FIRST_VERSION:
+        migrations = list_migrations(folder / _EARLY_FOLDER) + migrations[1:]
     return [(version, path) for version, path in migrations if version > current_version]
 
 
@@ -167,13 +177,10 @@ def check_version(connection: RawConnection, stored_version: int, folder: Path) 
     """Refuse a database of either engine that cannot be upgraded. A newer one is let through.
 
     Raises:
-        ObsoleteSchemaError: If it is too old.
         UnsupportedSchemaError: If a migration has been edited since it was applied.
     """
-    if stored_version < OLDEST_VERSION:
-        raise ObsoleteSchemaError
     latest_version, _path = list_migrations(folder)[-1]
-    if stored_version <= latest_version:
+    if FIRST_VERSION < stored_version <= latest_version:  # earlier ones have no checksum
         version, checksum = connection.execute("SELECT * FROM schema_checksum").fetchone()
         if checksum != _checksum(version, folder):
             raise UnsupportedSchemaError
@@ -231,8 +238,13 @@ def _record_views_checksum(connection: RawConnection, checksum: int) -> None:
     connection.execute(f"CREATE VIEW views_checksum AS SELECT {column}")
 
 
-def _apply(connection: sqlite3.Connection, pending: list[tuple[int, Path]]) -> None:
+def _apply(
+    connection: sqlite3.Connection,
+    pending: list[tuple[int, Path]],
+    before_each: BeforeMigration = do_nothing,
+) -> None:
     for version, path in pending:
+        before_each(connection, version)
         if version > LAST_VERSION_WITH_VIEWS:
             drop_views(connection, path.parent)
         for statement in split_statements(path.read_text(encoding="utf-8")):

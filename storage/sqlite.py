@@ -24,7 +24,7 @@ from storage.database import (
     is_unavailable,
     is_write_attempt,
 )
-from storage.migrate import migrate
+from storage.migrate import BeforeMigration, do_nothing, migrate
 from storage.store import Store
 
 T = TypeVar("T")
@@ -247,9 +247,11 @@ def _checkpoint_passively(path: Path) -> None:
         connection.execute("PRAGMA wal_checkpoint(PASSIVE)")
 
 
-async def open_database(path: Path) -> SqliteDatabase:
+async def open_database(
+    path: Path, *, before_migration: BeforeMigration = do_nothing
+) -> SqliteDatabase:
     """Create or migrate the database and open it. Raises the same errors as `migrate`."""
-    await run_in_thread(migrate, path)
+    await run_in_thread(lambda: migrate(path, before_each=before_migration))
     return await open_migrated(path)
 
 

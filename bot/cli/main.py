@@ -308,6 +308,7 @@ def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
     from bot.app.admin import checks
     from bot.app.admin.erasure_log import LOST_LOG_MARKER
     from bot.app.admin.restore import rehearse_restore, restore_backup
+    from bot.app.admin.retired_texts import describe_retired_texts
     from bot.config.settings import describe_missing_channel
 
     settings = _cluster_settings()
@@ -325,6 +326,8 @@ def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
         advice += f"\nThe previous data are saved as {result.kept}"
     _print_restore(result, advice, as_json=as_json)
     _warn_of_missing_files(result.missing_files)
+    for note in describe_retired_texts(settings):
+        click.echo(f"Note: {note}", err=True)
     is_place_chosen = settings.uses_postgres or "data_dir" in settings.model_fields_set
     if not is_place_chosen and (message := describe_missing_channel(settings)):
         click.echo(f"Warning: the data are in {settings.data_dir.absolute()}; {message}", err=True)

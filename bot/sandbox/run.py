@@ -56,7 +56,6 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import HostRouter
-from storage.migrate import ObsoleteSchemaError
 from storage.readonly import find_unsupported_schema
 from storage.store import Store
 
@@ -189,13 +188,9 @@ class Sandbox:
         return [STARTING]
 
     def _has_demo_to_keep(self) -> bool:
-        """Return whether seeding was finished, and not with the schema of a development version.
-
-        The demo of a release is kept even if it is too old: opening it then says what to do.
-        """
+        """Return whether seeding was finished, and not with the schema of a development version."""
         is_seeded = (self._data_dir / READY_FILE).exists()
-        error = find_unsupported_schema(self._settings.database_path)
-        return is_seeded and isinstance(error, ObsoleteSchemaError | None)
+        return is_seeded and find_unsupported_schema(self._settings.database_path) is None
 
     async def _start_bot(self) -> None:
         if not (self._has_demo_to_keep() and self._persistence.load()):

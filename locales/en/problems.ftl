@@ -64,6 +64,13 @@ problem-no-organiser =
 
 alert-open = { $cluster }: a problem ({ $code })
 alert-over = { $cluster }: the problem is over ({ $code })
+alert-retired-texts = Veche has saved some old records to a file
+alert-retired-texts-text = The upgrade saved what this version no longer shows, such as the texts of annual reports, to { $file }. Backups do not include that file: give it to the organisers, and then delete it.
+retired-report-results = Annual report for { $year }: results
+retired-report-plans = Annual report for { $year }: plans
+retired-poll-answers = Answers of organisations that left the cluster before the poll closed
+retired-shares = These organisations gave their share of output in confidence. It is now only in the history of their cards, and no paper prints it. One that agrees to the printing can enter it again.
+retired-contracts = The contracts of these links were given in confidence. They are now only in the history of the links, and no paper prints them. A side that agrees to the printing can enter its contract again.
 alert-new-cluster = Veche has created an empty cluster
 alert-new-cluster-text = If this is the first start, all is well. Otherwise the bot has not found its data: stop it, check DATA_DIR and DATABASE_URL, and restore a backup if the data are lost.
 alert-since = First seen: { $since }

@@ -12,6 +12,7 @@ from typing import TypeVar
 from bot.lib.threads import call_for_future
 from storage.connection import Connection
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError
+from storage.migrate import BeforeMigration, do_nothing
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.erasures import ensure_erasure_log
 from storage.postgresql.migrate import migrate, schema_version
@@ -145,6 +146,7 @@ async def open_postgres(
     owner_name: str,
     before_create: Callable[[], None] = lambda: None,
     before_upgrade: Callable[[Adapter], None] = lambda _connection: None,
+    before_migration: BeforeMigration = do_nothing,
 ) -> PostgresDatabase:
     """Become the cluster's owner, and create or migrate its schema.
 
@@ -153,6 +155,7 @@ async def open_postgres(
         owner_name: What `find_owner` shows to other processes; at most 63 ASCII characters.
         before_create: Called under the lock if the schema has no tables yet; raises to refuse.
         before_upgrade: Called instead if it has tables, of any version; raises to refuse.
+        before_migration: Called before each pending migration; raises to undo them all.
 
     Raises:
         ClusterOwnedError: If another connection owns the cluster.
@@ -176,7 +179,7 @@ async def open_postgres(
         else:
             before_create()
         ensure_erasure_log(writer.raw)
-        migrate(writer.raw)
+        migrate(writer.raw, before_each=before_migration)
 
     try:
         await writer.call(prepare)

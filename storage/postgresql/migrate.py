@@ -1,7 +1,7 @@
 """Creates and upgrades a cluster's schema in PostgreSQL.
 
 Each migration is translated from SQLite's file, and followed by the file of the same name in
-`storage/migrations/postgresql/`, if there is one. The first is also preceded by `prelude.sql`.
+`storage/migrations/postgresql/`, if there is one. A new schema first gets `prelude.sql`.
 
 Triggers and changes of constraints cannot be translated, and are written twice. In SQLite's file
 they stand between the lines "-- begin SQLite only" and "-- end SQLite only".
@@ -13,13 +13,14 @@ import re
 from pathlib import Path
 
 from storage.migrate import (
-    FIRST_VERSION,
     LAST_VERSION_WITH_VIEWS,
     MIGRATIONS_DIR,
+    BeforeMigration,
     OlderSchemaError,
     UnsupportedSchemaError,
     check_version,
     create_views,
+    do_nothing,
     drop_views,
     has_current_views,
     list_migrations_after,
@@ -36,7 +37,9 @@ _APPLICATION_ID = 1718274271
 """Marks the schemas of all releases, in `schema_version.checksum`."""
 
 
-def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
+def migrate(
+    connection: Adapter, folder: Path = MIGRATIONS_DIR, *, before_each: BeforeMigration = do_nothing
+) -> None:
     """Apply the pending migrations and renew the views, in one transaction.
 
     The connection must own the cluster.
@@ -46,16 +49,22 @@ def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
         UnsupportedSchemaError: If no migration can upgrade the schema.
     """
     with connection.transaction():
-        apply_migrations(connection, folder)
+        apply_migrations(connection, folder, before_each=before_each)
 
 
-def apply_migrations(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
+def apply_migrations(
+    connection: Adapter, folder: Path = MIGRATIONS_DIR, *, before_each: BeforeMigration = do_nothing
+) -> None:
     """Apply the pending migrations as `migrate` does, within the caller's transaction."""
     with connection.translate_errors():
-        for version, path in _pending_migrations(connection, folder):
+        stored_version = schema_version(connection, folder)
+        if not stored_version:
+            connection.driver.execute(_PRELUDE_PATH.read_bytes(), prepare=False)
+        for version, path in list_migrations_after(stored_version, folder):
+            before_each(connection, version)
             if version > LAST_VERSION_WITH_VIEWS:
                 drop_views(connection, folder)
-            connection.driver.execute(_read_script(version, path).encode(), prepare=False)
+            connection.driver.execute(_read_script(path).encode(), prepare=False)
             connection.execute(
                 "UPDATE schema_version SET version = :version, checksum = :checksum",
                 {"version": version, "checksum": _APPLICATION_ID},
@@ -67,7 +76,7 @@ def apply_migrations(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None
 
 def check_schema(connection: Adapter) -> None:
     """Check that the schema is that of this release; raises like `storage.migrate.check_schema`."""
-    pending = _pending_migrations(connection, MIGRATIONS_DIR)
+    pending = list_migrations_after(schema_version(connection), MIGRATIONS_DIR)
     if pending or not has_current_views(connection, MIGRATIONS_DIR):
         raise OlderSchemaError
 
@@ -88,11 +97,7 @@ def schema_version(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> int:
     return int(version)
 
 
-def _pending_migrations(connection: Adapter, folder: Path) -> list[tuple[int, Path]]:
-    return list_migrations_after(schema_version(connection, folder), folder)
-
-
-def _read_script(version: int, path: Path) -> str:
+def _read_script(path: Path) -> str:
     """Return a migration in PostgreSQL's dialect.
 
     Raises:
@@ -100,8 +105,6 @@ def _read_script(version: int, path: Path) -> str:
     """
     shared_script, left_out_count = _SQLITE_ONLY.subn("", path.read_text(encoding="utf-8"))
     parts = [translate(shared_script)]
-    if version == FIRST_VERSION:
-        parts.insert(0, _PRELUDE_PATH.read_text(encoding="utf-8"))
     own_path = path.parent / "postgresql" / path.name
     if left_out_count or own_path.exists():
         parts.append(own_path.read_text(encoding="utf-8"))

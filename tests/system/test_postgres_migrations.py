@@ -72,7 +72,9 @@ def postgres_script(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, server) -> 
     (folder / "postgresql" / name).write_text(POSTGRES_SCRIPT)
 
     def list_copied(original: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
-        return list_migrations(folder / "postgresql" if original.name == "postgresql" else folder)
+        if original.is_relative_to(folder):
+            return list_migrations(original)
+        return list_migrations(folder / original.relative_to(MIGRATIONS_DIR))
 
     monkeypatch.setattr(sqlite_migrations, "list_migrations", list_copied)
     monkeypatch.setattr(engines, "current", server)

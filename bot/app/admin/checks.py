@@ -18,6 +18,7 @@ from bot.app.admin.archives import list_backups
 from bot.app.admin.database_errors import describe_database_error
 from bot.app.admin.engine import Engine, select_engine, select_unchecked_engine
 from bot.app.admin.erasure_log import LOST_LOG_MARKER
+from bot.app.admin.retired_texts import describe_retired_texts
 from bot.app.registry import build_app_context
 from bot.app.verification import request_verification
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
@@ -280,7 +281,7 @@ def list_missing_safeguards(settings: Settings) -> list[str]:
 
 def list_advice(settings: Settings) -> list[str]:
     """Return English notes on a set-up that works but could be safer."""
-    notes = list_missing_safeguards(settings)
+    notes = list_missing_safeguards(settings) + describe_retired_texts(settings)
     if is_local_url(settings.public_url):
         notes.append(
             f"PUBLIC_URL is {settings.public_url}, which opens only on this computer or network. "

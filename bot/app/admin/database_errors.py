@@ -28,11 +28,6 @@ def describe_schema_error(name: str, error: migrate.SchemaError) -> str:
         return f"{name} was written by a newer version: install that version or newer"
     if isinstance(error, migrate.OlderSchemaError):
         return f"{name} was written by an older version: start the bot to upgrade it"
-    if isinstance(error, migrate.ObsoleteSchemaError):
-        return (
-            f"{name} is older than version 1.3.0: first start that version (commit 651f7c659) "
-            "on the data, or restore the backup with it"
-        )
     return (
         f"{name} was made by a development version whose data this version cannot read: "
         "start a new cluster with an empty data folder and database"

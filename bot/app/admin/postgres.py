@@ -6,6 +6,7 @@ import sqlite3
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager, suppress
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TypeVar
@@ -14,6 +15,7 @@ from bot.app.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Ar
 from bot.app.admin.data_check import check_data
 from bot.app.admin.database_errors import check_folder_is_unused, describe_schema_error
 from bot.app.admin.erasure_log import append_to_log, read_log
+from bot.app.admin.retired_texts import save_retired_texts
 from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
 from bot.config.settings import POSTGRES_SCHEMA, Settings
@@ -57,6 +59,7 @@ async def open_database(settings: Settings, *, owner_name: str) -> Database:
             owner_name=owner_name or CONSOLE_NAME,
             before_create=lambda: check_folder_is_unused(settings, schema),
             before_upgrade=lambda connection: check_data(connection, settings),
+            before_migration=partial(save_retired_texts, settings),
         )
     except SchemaError as error:
         raise FatalError(describe_schema_error(schema, error)) from None

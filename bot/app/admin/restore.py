@@ -6,6 +6,7 @@ import asyncio
 import sqlite3
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -30,6 +31,7 @@ from bot.app.admin.restore_losses import (
     list_newer_archives,
     read_present_keys,
 )
+from bot.app.admin.retired_texts import save_retired_texts
 from bot.app.registry import build_app_context
 from bot.config import data_dir
 from bot.config.errors import FatalError
@@ -302,7 +304,9 @@ async def _prepare_database(
         )
 
     try:
-        database = await open_database(backup.path)
+        database = await open_database(
+            backup.path, before_migration=partial(save_retired_texts, settings)
+        )
     except NewerSchemaError:
         raise FatalError("the backup is from a newer version: upgrade the bot first") from None
     try:

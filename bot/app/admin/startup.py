@@ -6,9 +6,11 @@ import sqlite3
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import datetime
+from functools import partial
 
 from bot.app.admin.data_check import check_data_file
 from bot.app.admin.database_errors import describe_database_error, unwritable_database_message
+from bot.app.admin.retired_texts import save_retired_texts
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.features.home import weekly_note
@@ -43,7 +45,7 @@ async def open_configured_database(settings: Settings, *, owner_name: str = "") 
     try:
         if path.exists():
             await run_in_thread(check_data_file, path, settings)
-        return await open_database(path)
+        return await open_database(path, before_migration=partial(save_retired_texts, settings))
     except (SchemaError, sqlite3.DatabaseError) as error:
         raise FatalError(describe_database_error(error, settings)) from None
 

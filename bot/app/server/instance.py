@@ -20,9 +20,10 @@ from bot.app.admin.checks import list_missing_safeguards
 from bot.app.admin.engine import select_engine
 from bot.app.admin.integrity import IntegrityWorker
 from bot.app.admin.organiser_link import describe_use
+from bot.app.admin.retired_texts import describe_retired_texts
 from bot.app.composition import App, build_app, build_mailbox_poller, build_web_routes
 from bot.app.server.health import list_problems
-from bot.app.server.new_cluster import report_new_cluster
+from bot.app.server.start_alerts import report_new_cluster, report_retired_texts
 from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.startup import keep_connections_warm
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
@@ -90,10 +91,9 @@ class Instance:
             channel_tasks.append(asyncio.create_task(warming))
         if app.smtp_client:
             channel_tasks.append(asyncio.create_task(app.smtp_client.monitor()))
-        if self._is_new:
-            for contact in settings.operator_contact:
-                report = report_new_cluster(settings, app.context, contact)
-                channel_tasks.append(asyncio.create_task(report))
+        report = report_new_cluster if self._is_new else report_retired_texts
+        for contact in settings.operator_contact:
+            channel_tasks.append(asyncio.create_task(report(settings, app.context, contact)))
         use_polling = has_telegram and not settings.webhook_url
         try:
             await app.serve(
@@ -178,7 +178,7 @@ async def open_instance(
         log.warning("an empty cluster was created: if you had one, stop and restore its backup")
     if not settings.cluster_created:
         write_marker(now().date())
-    for note in list_missing_safeguards(settings):
+    for note in list_missing_safeguards(settings) + describe_retired_texts(settings):
         log.warning(note)
     first_code = await _bootstrap_and_print_status(app)
     return Instance(app, routes, first_code, is_new=is_new)

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly.models import Moment
 from bot.features.decisions.typed import list_typed, match_resolutions
-from bot.features.minutes.models import FORMAT, Content, MinutedItem, Resolution
+from bot.features.minutes.models import Content, MinutedItem, Resolution
 from bot.features.minutes.wording import is_resolution
 
 
@@ -24,7 +24,7 @@ def add_resolutions(
     """
     last_edition = content
     earlier_sections = {}
-    if previous and previous.format == FORMAT:
+    if previous and previous.has_clauses:
         last_edition = previous
         earlier_sections = {section.item.id: section for section in previous.sections}
 
@@ -84,7 +84,7 @@ def list_resolutions(content: Content) -> list[tuple[MinutedItem, Resolution]]:
     pairs = []
     for section in content.sections:
         resolutions = list(section.resolutions)
-        if content.format < FORMAT:
+        if not content.has_clauses:
             resolutions = _list_unnumbered(section)
         pairs += [(section, resolution) for resolution in resolutions]
     return pairs

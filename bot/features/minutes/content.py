@@ -117,7 +117,7 @@ def compose(
     place_notified_at = _find_move_notice_time(context, meeting, MEETING_PLACE_KEY)
     country: str | None = context.app.cluster.get().country
     legal_force = body.terms.legal_force
-    if previous and previous.format > 1:  # later changes of the settings do not reach back
+    if previous and previous.has_clauses:  # later changes of the settings do not reach back
         notified_at = previous.notified_at
         move_notified_at = previous.move_notified_at
         place_notified_at = previous.place_notified_at

@@ -14,7 +14,7 @@ from datetime import date
 from bot.features.assembly.models import AgendaItem
 from bot.features.assembly.views import join_texts
 from bot.features.decisions.typed import list_typed
-from bot.features.minutes.models import FORMAT, Assignment, Content, Participant, Topic
+from bot.features.minutes.models import Assignment, Content, Participant, Topic
 from bot.framework.request import Context
 from bot.framework.screen import Text
 
@@ -44,7 +44,7 @@ def name_topics(topics: tuple[Topic, ...]) -> Text:
 
 def list_differences(context: Context, issued: Content, current: Content) -> tuple[Topic, ...]:
     """Return the topics on which the two state different facts."""
-    if issued.format < FORMAT:  # it states no hours
+    if not issued.has_clauses:  # it states no hours
         current = replace(current, began_at=None, ended_at=None)
     identities = _Identities(
         joined_ids=context.store.minutes.list_joined_ids(),

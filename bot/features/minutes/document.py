@@ -2,6 +2,9 @@
 
 An edition's file is made of its frozen content, its number and the date of its issue. Nothing that
 comes later is in it: not the signature, not a scan, not a dissent. A signature is added to a copy.
+
+An edition in format 1 may have come without a file. It then gets one of its stored text, which says
+so, and states nothing that the edition does not hold, such as the numbers of clauses.
 """
 
 from __future__ import annotations
@@ -162,6 +165,8 @@ class MinutesDocument:
             subtitles.append(
                 self._translate("minutes-doc-edition", edition=edition.edition, day=day)
             )
+        if not content.has_clauses:
+            subtitles.append(self._translate("minutes-doc-from-stored-text"))
         if changes := describe_changes(content):
             subtitles.append(self.phrases.plain(changes))
         day_text = self._translate("as-is", text=content.day)
@@ -239,18 +244,23 @@ class MinutesDocument:
                 if sent_at:
                     notices.append(self._translate(key, at=self.phrases.day_and_time(sent_at)))
             return "; ".join(notices)
-        if content.is_remote:  # not sent yet
+        if content.is_remote or not content.has_clauses:  # not sent yet, or not stored
             return ""
         return self._translate("minutes-doc-recorded-afterwards")
 
     def _is_counted_by_absentee_secretary(self) -> bool:
         content = self.content
-        return content.is_remote and not (content.counters or content.is_counted_by_system)
+        return content.is_remote and not (content.counters or self._is_counted_by_system())
+
+    def _is_counted_by_system(self) -> bool:
+        """Format 1 names no person as the counter of an absentee vote, unless one was typed."""
+        content = self.content
+        return content.is_counted_by_system or (content.is_remote and not content.has_clauses)
 
     def _counters(self) -> str:
         """Return who counted the votes: as typed, or else the system or the secretary."""
         content = self.content
-        if content.is_counted_by_system and not content.counters:
+        if self._is_counted_by_system() and not content.counters:
             return self._translate("minutes-doc-counted-by-system")
         names = content.counters or self.phrases.name(content.secretary) or BLANK
         if content.is_remote:
@@ -398,6 +408,9 @@ class MinutesDocument:
 
     def _voted_resolution(self, section: MinutedItem, result: Result) -> list[Paragraph]:
         """Return "Resolved" with the clause that a ballot adopted; nothing if it adopted none."""
+        if wording.is_resolution(result) and not self.content.has_clauses:
+            words = wording.clause_text(section, Resolution("", result.ballot.id))
+            return self._labelled("minutes-doc-decided", self.phrases.plain(words))
         for resolution in section.resolutions:
             if resolution.ballot_id == result.ballot.id:
                 return [self._label("minutes-doc-decided"), *self._clause(section, resolution)]
@@ -405,6 +418,8 @@ class MinutesDocument:
 
     def _typed_resolutions(self, section: MinutedItem) -> list[Paragraph]:
         """Return what was typed under "Decided". Without a quorum it is no decision."""
+        if not self.content.has_clauses:
+            return self._labelled("minutes-doc-agreed", section.item.decided)
         paragraphs = self._typed_clauses(section, next_ballot_id=None)
         if notes := get_inquorate_notes(self.content, section):
             paragraphs += self._labelled("minutes-doc-understanding", notes)

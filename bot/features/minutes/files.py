@@ -13,7 +13,7 @@ from functools import partial
 from hashlib import sha256
 
 from bot.features.minutes.document import MinutesDocument
-from bot.features.minutes.models import FORMAT, Content, Edition
+from bot.features.minutes.models import Content, Edition
 from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.framework.screen import LazyFile
@@ -110,7 +110,7 @@ def extract_file(context: Context, edition: Edition, item_id: int, language: Lan
     An edition in format 1 is returned whole: only its stored file has the words as signed.
     """
     content = context.store.minutes.load_content(edition)
-    if content.format < FORMAT:
+    if not content.has_clauses:
         return minutes_file(context, edition, language)
     dissents = context.store.dissents.list_for_meeting(edition.meeting_id)
     for section in content.sections:

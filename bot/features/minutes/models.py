@@ -286,6 +286,11 @@ class Content:
     """Whether it differs from a settled edition only by corrections; see `printed`."""
 
     @property
+    def has_clauses(self) -> bool:
+        """Whether its resolutions are numbered, as they are in every format but the first."""
+        return self.format > 1
+
+    @property
     def people(self) -> dict[int, Participant]:
         """The attendees, officers and guests by id, without those whose name was only typed."""
         attendees = [attendance.attendee for attendance in self.attendance]

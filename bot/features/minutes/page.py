@@ -19,7 +19,7 @@ from bot.features.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.minutes import signers, views
 from bot.features.minutes.callbacks import AddMinutesScan, CorrectMinutes, ShowMinutesFiles
 from bot.features.minutes.content import collect, list_dissents
-from bot.features.minutes.models import FORMAT, Content, Edition
+from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import (
     describe_attendance,
@@ -305,6 +305,6 @@ def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> li
 def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
     """Return whether a new edition would read differently, apart from later dissents."""
     current = collect(request, meeting, content)
-    if content.format < FORMAT:  # it lacks fields that a new edition has, whatever was edited
+    if not content.has_clauses:  # it lacks fields that a new edition has, whatever was edited
         return current.plain_text != content.plain_text or current.attendance != content.attendance
     return replace(current, cluster=content.cluster, dissents=content.dissents) != content

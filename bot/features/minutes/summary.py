@@ -19,7 +19,7 @@ from bot.features.ballots.status_and_terms import mark_if_procedural
 from bot.features.decisions.wording import typed_resolution
 from bot.features.minutes import wording
 from bot.features.minutes.clauses import get_inquorate_notes, list_resolutions
-from bot.features.minutes.models import FORMAT, Content, MinutedItem, Resolution, Result
+from bot.features.minutes.models import Content, MinutedItem, Resolution, Result
 from bot.framework.screen import (
     Block,
     Capitalised,
@@ -188,7 +188,7 @@ def _with_numbers(title: Value, result: Result, results: Sequence[Result]) -> Ro
 
 def _list_inquorate_notes(content: Content) -> list[Row]:
     """Return what was typed as decided without a quorum. The file prints it too."""
-    if content.format < FORMAT:
+    if not content.has_clauses:
         return []
     notes = []
     for section in content.sections:

@@ -77,10 +77,16 @@ def has_contact(text: str) -> bool:
 
     Amounts, dates, ranges and tax numbers do not.
     """
-    for match in _FRAGMENT.finditer(text):
-        if match["email"] or _looks_like_phone(match["number"] or ""):
-            return True
-    return False
+    return any(map(_is_contact, _FRAGMENT.finditer(text)))
+
+
+def remove_all_contacts(text: str) -> str:
+    """Return a text with GAP in place of everything that `has_contact` would find."""
+    return _FRAGMENT.sub(lambda match: GAP if _is_contact(match) else match[0], text)
+
+
+def _is_contact(fragment: re.Match[str]) -> bool:
+    return bool(fragment["email"]) or _looks_like_phone(fragment["number"] or "")
 
 
 def _looks_like_phone(number: str) -> bool:

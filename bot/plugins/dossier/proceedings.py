@@ -16,7 +16,6 @@ from bot.features.assembly.counting.models import VoteTotals
 from bot.features.assembly.counting.rules import count_totals
 from bot.features.assembly.models import Decision, Dissent, LegalForce, Outcome
 from bot.features.minutes.files import IssuedMinutes
-from bot.features.minutes.models import FORMAT
 from bot.framework.request import Context
 
 
@@ -72,7 +71,7 @@ class ReportedMeeting:
     @property
     def has_unregistered_resolutions(self) -> bool:
         """Whether minutes in format 1 print typed resolutions, which are no decisions."""
-        if self.minutes is None or self.minutes.content.format == FORMAT:
+        if self.minutes is None or self.minutes.content.has_clauses:
             return False
         return any(section.item.decided for section in self.minutes.content.sections)
 

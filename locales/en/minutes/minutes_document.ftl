@@ -11,6 +11,7 @@ minutes-doc-number = { $number ->
        *[other] No. { $number }
     }
 minutes-doc-draft = Draft, not for signature
+minutes-doc-from-stored-text = The stored text of these minutes. Its layout and standard phrases may differ from the file that was first issued.
 minutes-doc-edition = Edition { $edition }, issued on { $day }
 minutes-doc-assembly = General Assembly
 minutes-doc-when = Time

@@ -11,6 +11,7 @@ minutes-doc-number = { $number ->
        *[other] № { $number }
     }
 minutes-doc-draft = Проект, не для подписания
+minutes-doc-from-stored-text = Сохранённый текст протокола. Оформление и типовые формулировки могут отличаться от первоначального файла.
 minutes-doc-edition = Редакция { $edition } от { $day }
 minutes-doc-assembly = Общее собрание участников
 minutes-doc-when = Время

@@ -14,21 +14,19 @@ from bot.app.admin.archives import list_backups, name_archive
 from bot.app.admin.backups import ensure_backup
 from bot.app.admin.checks import find_damage
 from bot.app.admin.engine import select_engine
-from bot.app.admin.restore import rehearse_restore, restore_backup
+from bot.app.admin.restore import restore_backup
 from bot.app.admin.startup import open_configured_database
 from bot.app.registry import build_app_context
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.readonly import list_tables
 from tests.support.releases.saved import (
+    EARLY_RELEASES,
     RELEASE,
-    TOO_OLD,
-    TOO_OLD_DIR,
     cluster_settings,
     connect,
     every_release,
     install_release,
-    unpack,
 )
 from tests.support.world import START_TIME
 
@@ -44,6 +42,11 @@ UNION SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE NOT tgisinternal
 UNION SELECT proname || prosrc FROM pg_proc WHERE pronamespace = to_regnamespace(current_schema())
 UNION SELECT table_name FROM last_deleted_ids
 UNION SELECT CAST(v AS text) FROM schema_version v
+"""
+SELECT_JOBS_AND_ANSWERS = """
+SELECT kind || key || state, id, due_at, 0 FROM jobs
+UNION SELECT subject_type, subject_id, answered_at, organisation_id FROM responses
+WHERE answered_at IS NOT NULL
 """
 
 
@@ -108,74 +111,52 @@ def test_adopted_database_has_all_its_rows_and_the_schema_of_a_new_one(
     new = cluster_settings(tmp_path)
     start(new)
     before = read_rows(settings)
+    work_before = execute(settings, SELECT_JOBS_AND_ANSWERS)
 
     start(settings)
 
     assert read_schema(settings) == read_schema(new)
     after = read_rows(settings)
-    for table in ("journal", "jobs"):
-        assert after[table] == before[table], table
+    assert after["journal"] == before["journal"]
+    if release in EARLY_RELEASES:
+        assert set(execute(settings, SELECT_JOBS_AND_ANSWERS)) >= set(work_before)
+        del before["responses"]  # observers no longer owe the reports that they have not given
+        del before["drafts"], before["live_cards"]  # 1.3 empties the one, and replaces the other
+    else:
+        assert after["jobs"] == before["jobs"]
     before.pop("annual_report_texts", None)  # 1.4 drops the table
     for table, rows in before.items():
         assert after[table].total() >= rows.total(), table
     last_ids = dict(after["sqlite_sequence"].keys())
     for table, last_id in before["sqlite_sequence"]:
-        assert last_ids[table] >= last_id, table
+        assert table == "live_cards" or last_ids[table] >= last_id, table
 
 
-def test_backup_that_is_taken_before_adoption_can_be_restored(settings: Settings, tmp_path: Path):
-    backup = select_engine(settings).back_up(tmp_path / "backup.zip", START_TIME)
+@every_release
+def test_backup_that_is_taken_before_adoption_can_be_restored(release: Path, tmp_path: Path):
+    settings, facts = install_release(release, tmp_path / "saved")
+    backup = select_engine(settings).back_up(tmp_path / "backup.zip", facts.saved_at)
+    assert backup.totals.files
 
-    restore_backup(settings, backup.path)
+    result = restore_backup(settings, backup.path)
 
+    assert result.missing_files == 0
     assert find_damage(settings, build_app_context(settings), START_TIME) == []
 
 
 @pytest.mark.essential
-def test_older_database_is_refused(settings: Settings):
-    for version in (1, 24, 25):
-        if settings.uses_postgres:
-            execute(settings, f"UPDATE schema_version SET version = {version}")
-        else:
-            execute(settings, f"PRAGMA user_version = {version}")
-        assert_refused_unchanged(settings, TOO_OLD)
+def test_database_of_a_development_version_is_refused(settings: Settings):
+    execute(settings, "DROP VIEW schema_checksum")
+    execute(settings, "CREATE VIEW schema_checksum AS SELECT 26 AS version, 1 AS checksum")
 
-
-@pytest.mark.essential
-def test_older_backup_is_refused(settings: Settings):
-    start(settings)
-    before = read_rows(settings)
-
-    for restore in (rehearse_restore, restore_backup):
-        with pytest.raises(FatalError, match=TOO_OLD):
-            restore(settings, TOO_OLD_DIR / "backup.zip", force=True)
-    assert read_rows(settings) == before
-
-
-def test_older_database_file_is_not_moved_to_either_engine(tmp_path: Path):
-    unpack(TOO_OLD_DIR / "demo.tar.xz", tmp_path)
-    file = tmp_path / "sandbox" / "veche.db"
-    before = file.read_bytes()
-
-    with pytest.raises(FatalError, match=TOO_OLD):
-        restore_backup(cluster_settings(tmp_path / "target"), file, force=True)
-    assert file.read_bytes() == before
-
-
-@pytest.mark.sqlite_only
-def test_older_database_can_still_be_backed_up(tmp_path: Path):
-    unpack(TOO_OLD_DIR / "demo.tar.xz", tmp_path)
-    settings = cluster_settings(tmp_path / "sandbox")
-    assert_refused_unchanged(settings, TOO_OLD)
-
-    assert select_engine(settings).back_up(tmp_path / "backup.zip", START_TIME).totals.rows
+    assert_refused_unchanged(settings, "made by a development version")
 
 
 def test_older_backup_in_the_folder_does_no_harm_and_expires(settings: Settings):
     start(settings)
     name = name_archive(START_TIME - timedelta(days=1), select_engine(settings).find_cluster_uid())
     settings.backups_dir.mkdir()
-    old_backup = shutil.copy(TOO_OLD_DIR / "backup.zip", settings.backups_dir / name)
+    old_backup = shutil.copy(EARLY_RELEASES[0] / "backup.zip", settings.backups_dir / name)
 
     ensure_backup(settings, START_TIME)
     assert old_backup in list_backups(settings)

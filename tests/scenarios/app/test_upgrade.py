@@ -54,11 +54,12 @@ from tests.support.releases.activity import (
     WITHOUT_VOTES,
 )
 from tests.support.releases.saved import (
-    RELEASE,
     cluster_settings,
     connect,
+    deliver_queue,
     every_release,
     install_release,
+    is_made_before_1_3,
     start_cluster,
     unpack,
 )
@@ -86,7 +87,7 @@ async def upgraded(release: Path, tmp_path: Path) -> AsyncIterator[World]:
 
 @pytest.mark.essential
 async def test_upgrade_keeps_every_value_of_every_row(release: Path, tmp_path: Path):
-    if "1.3.0" in release.name:
+    if is_made_before_1_3(release) or release.name == "1.3.0":
         pytest.skip("the migration of 1.4 deleted some drafts and columns")
     settings, _facts = install_release(release, tmp_path)
     with connect(settings) as old:
@@ -177,7 +178,7 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World, re
     assert QUEUED_TEXT in world.screen(CHAIR)
     assert_queued_email_arrived(world)
 
-    if release == RELEASE:
+    if is_made_before_1_3(release):
         await press_send_under_old_draft(world)
     await sign_waiting_minutes(world)
     for ballot in open_ballots:
@@ -204,7 +205,7 @@ async def test_coming_meeting_is_answered_on_its_old_invitation_and_reminded_of(
     invitation_id = world.find_message_with_button(CHAIR, ru("rsvp-online"))
     await deliver_queue(world)
 
-    if release == RELEASE:  # its buttons have no stamps
+    if is_made_before_1_3(release):  # its buttons have no stamps
         await world.presses(CHAIR, ru("rsvp-online"))
         assert world.alert(CHAIR) == ru("press-outdated")
     await world.presses(CHAIR, ru("rsvp-online"))
@@ -220,7 +221,7 @@ async def test_coming_meeting_is_answered_on_its_old_invitation_and_reminded_of(
     await assert_nothing_failed(world)
 
 
-async def test_every_stored_message_and_question_can_be_read(upgraded: World):
+async def test_every_stored_message_and_question_can_be_read(upgraded: World, release: Path):
     bodies = await upgraded.rows("SELECT DISTINCT body FROM outbox WHERE body <> ''")
     assert any(RenderedScreen.from_json(body).blocks for (body,) in bodies)
     for (body,) in bodies:
@@ -231,7 +232,9 @@ async def test_every_stored_message_and_question_can_be_read(upgraded: World):
     def list_times(store: Store) -> list[datetime]:
         return [store.drafts.find_text_target_time(person_id) for (person_id,) in askers]
 
-    assert max(await upgraded.app.database.read(list_times)) < upgraded.clock.now()
+    times = await upgraded.app.database.read(list_times)
+    assert times or release.name == "1.0.0"  # it was saved with no such question open
+    assert all(time < upgraded.clock.now() for time in times)
 
 
 async def test_news_that_has_not_changed_keeps_its_words_when_it_is_redrawn(upgraded: World):
@@ -259,8 +262,8 @@ async def test_polls_keep_their_kinds(upgraded: World):
 
 
 async def test_poll_that_hid_names_goes_on_as_an_anonymous_one(upgraded: World, release: Path):
-    if release == RELEASE:
-        pytest.skip("1.2.0 hid no names")
+    if is_made_before_1_3(release):
+        pytest.skip("no poll hid names before 1.3")
     world = upgraded
     [(poll_id,)] = await world.rows("SELECT id FROM polls WHERE question LIKE 'Где аренда%'")
     await deliver_queue(world)
@@ -346,7 +349,7 @@ async def test_every_record_opens_with_its_history_and_files(upgraded: World):
 
 
 @pytest.mark.essential
-async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World):
+async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World, release: Path):
     world = upgraded
     await deliver_queue(world)
     editions = await world.rows(
@@ -361,6 +364,8 @@ async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World
         resolutions.append(re.findall(r"(?i)собираться по (\w+)", text))
     # A signed resolution keeps its words, and the correction stands beside them.
     corrected = ["четвергам", "пятницам"]
+    if release.name == "1.0.0":  # its second edition has only the new words
+        corrected = ["пятницам"]
     assert resolutions == [["четвергам"], corrected, ["четвергам"]]
 
 
@@ -563,16 +568,6 @@ def list_old_buttons(world: World, account: int) -> list[str]:
 # What people do after the upgrade
 
 
-async def deliver_queue(world: World) -> None:
-    """Run the jobs and send the messages that are due. Those to one chat are seconds apart."""
-    for _ in range(100):
-        await world.settle()
-        world.clock.tick(seconds=3)
-        if not await world.app.database.read(world._is_anything_due):
-            return
-    raise AssertionError("the queue does not empty")
-
-
 async def download(world: World, button: Callback) -> bytes | None:
     """Press a button as the secretary, and return the file that arrives, if any."""
     documents_before = count_documents(world)
@@ -588,7 +583,7 @@ def count_documents(world: World) -> int:
 
 
 async def press_send_under_old_draft(world: World) -> None:
-    """Version 1.3.0 deleted the drafts of 1.2.0, so their buttons send nothing."""
+    """The migration of 1.3 deleted the drafts, so their buttons send nothing."""
     codec = world.app.context.renderer.codec
     old_buttons = map(codec.find, list_old_buttons(world, SECOND_SECRETARY))
     [submit] = [button for button in old_buttons if isinstance(button, SubmitForm)]

@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 
 from bot.app.admin.checks import find_damage
-from bot.config.errors import FatalError
 from bot.config.settings import sandbox_settings
 from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import BallotBox
@@ -18,7 +17,7 @@ from bot.sandbox.demo.driver import ChatDriver
 from bot.sandbox.run import Sandbox
 from storage.store import Store
 from tests.support.bot_process import wait_until
-from tests.support.releases.saved import TOO_OLD, TOO_OLD_DIR, every_release, unpack
+from tests.support.releases.saved import every_release, unpack
 from tests.support.world import make_settings
 
 VOTER = REPRESENTATIVE_ID_BASE + 22
@@ -56,14 +55,3 @@ async def test_visitor_votes_in_the_demo_of_a_released_version(release: Path, tm
         assert await asyncio.to_thread(find_damage, app.settings, app.context, app.now()) == []
     finally:
         await sandbox._stop_bot()
-
-
-@pytest.mark.sqlite_only
-async def test_demo_that_is_too_old_is_refused_and_kept(tmp_path: Path):
-    unpack(TOO_OLD_DIR / "demo.tar.xz", tmp_path)
-    settings = sandbox_settings(make_settings(tmp_path, organisers=()))
-    before = settings.database_path.read_bytes()
-
-    with pytest.raises(FatalError, match=f"{TOO_OLD}.*--fresh"):
-        await Sandbox(settings, is_empty=False)._start_bot()
-    assert settings.database_path.read_bytes() == before

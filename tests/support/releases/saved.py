@@ -38,26 +38,34 @@ RELEASES_DIR = FIXTURES / "releases"
 RELEASES = sorted(RELEASES_DIR.iterdir())
 """The folder of each released version."""
 RELEASE = RELEASES_DIR / "1.2.0-served-by-1.3.0"
-"""The oldest data that are upgraded."""
-TOO_OLD_DIR = FIXTURES / "too_old"
-"""A demo and a backup that 1.3.0 has never opened."""
-TOO_OLD = r"is older than version 1\.3\.0: first start that version \(commit 651f7c659\)"
-"""The pattern of their refusal."""
+"""Data that have been through an earlier upgrade."""
+EARLY_RELEASES = [RELEASES_DIR / version for version in ("1.0.0", "1.1.0", "1.2.0")]
+"""Those whose databases still need the migrations in `until_1_2`."""
 
 SAVED_PLUGINS = set(read_owners().values())
 """The saved data have rows of these plug-ins, and are refused without them."""
 needs_saved_plugins = needs_plugins(*sorted(SAVED_PLUGINS))
 
 
+def is_made_before_1_3(release: Path) -> bool:
+    """Such data have buttons without a stamp, lose their drafts, and have no anonymous poll."""
+    return release in {*EARLY_RELEASES, RELEASE}
+
+
 def _to_parameter(release: Path) -> object:
     """The oldest data, and the present version's own, are tested only in the long run."""
     marks = [needs_saved_plugins]
-    if release.name in {RELEASE.name, VERSION}:
+    if is_made_before_1_3(release) or release.name == VERSION:
         marks.append(pytest.mark.nightly)
     return pytest.param(release, id=release.name, marks=marks)
 
 
 every_release = pytest.mark.parametrize("release", list(map(_to_parameter, RELEASES)))
+every_early_release = pytest.mark.parametrize(
+    "release",
+    [pytest.param(each, id=each.name, marks=needs_saved_plugins) for each in EARLY_RELEASES],
+)
+"""For the few tests of these that are part of the ordinary run."""
 
 
 @dataclass(frozen=True)
@@ -151,3 +159,13 @@ async def start_release(folder: Path) -> AsyncIterator[World]:
             await world.settle()
             world.clock.tick(seconds=3)
         yield world
+
+
+async def deliver_queue(world: World) -> None:
+    """Run the jobs and send the messages that are due. Those to one chat are seconds apart."""
+    for _ in range(100):
+        await world.settle()
+        world.clock.tick(seconds=3)
+        if not await world.app.database.read(world._is_anything_due):
+            return
+    raise AssertionError("the queue does not empty")

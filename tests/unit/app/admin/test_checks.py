@@ -16,7 +16,7 @@ from bot.config.settings import Settings
 from bot.lib.threads import run_in_thread
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
-from storage.migrate import OLDEST_VERSION, list_migrations, migrate
+from storage.migrate import FIRST_VERSION, list_migrations, migrate
 from storage.sqlite import open_database
 from tests.support.bot_process import wait_until
 from tests.support.fake_telegram import TOKEN, Clock
@@ -80,7 +80,7 @@ def test_unusable_database_is_reported_with_a_remedy_and_unchanged(
 
 def test_a_pending_migration_is_reported_and_not_applied(settings: Settings) -> None:
     with closing(sqlite3.connect(settings.database_path)) as connection:
-        connection.execute(f"PRAGMA user_version = {OLDEST_VERSION}")
+        connection.execute(f"PRAGMA user_version = {FIRST_VERSION}")
     assert_reported_and_unchanged(settings, "start the bot")
 
 

@@ -15,7 +15,7 @@ from bot.app.admin.restore import rehearse_restore, restore_backup
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.sandbox.run import Sandbox
-from storage.migrate import OLDEST_VERSION, create_schema
+from storage.migrate import FIRST_VERSION, create_schema
 from tests.support.stopped_cluster import appoint, list_organisers
 from tests.support.world import make_settings
 
@@ -37,7 +37,7 @@ def settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Settings:
     settings.data_dir.mkdir(mode=0o700)
     with closing(sqlite3.connect(settings.database_path, isolation_level=None)) as connection:
         connection.execute("PRAGMA synchronous = OFF")
-        create_schema(connection, OLDEST_VERSION)
+        create_schema(connection, FIRST_VERSION)
     return settings
 
 

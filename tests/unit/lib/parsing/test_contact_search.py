@@ -4,7 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from bot.lib.parsing.contact_search import has_contact, list_keys, remove_contacts
+from bot.lib.parsing.contact_search import (
+    has_contact,
+    list_keys,
+    remove_all_contacts,
+    remove_contacts,
+)
 
 CONTACTS = ("+73832000000;ext=5", "+442079460958", "anna.orlova@yandex.ru", "o'neil@lad.example")
 KEYS = {key for contact in CONTACTS for key in list_keys(contact)}
@@ -61,3 +66,10 @@ def test_anybodys_contact_is_noticed(text: str) -> None:
 )
 def test_other_numbers_are_no_contacts(text: str) -> None:
     assert not has_contact(text)
+
+
+def test_all_contacts_are_removed_and_other_numbers_stay():
+    kept = "В 2025-2026 годах, до 01.06.2026: 1 500 000 руб., ИНН 5401234567."
+    text = f"{kept} Тел. 8 (383) 200-00-00, доб. 5 или 200-11-22; anna (at) lad.example"
+
+    assert remove_all_contacts(text) == f"{kept} Тел. […] или […]; […]"
