@@ -7,10 +7,13 @@ from collections.abc import Sequence
 
 from charset_normalizer import from_bytes
 
-from bot.lib.vocabulary.alphabet import SOUTH_SLAVIC_LETTERS
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER, SOUTH_SLAVIC_LETTERS
 
-_MISREAD = re.compile(f"[{SOUTH_SLAVIC_LETTERS}]|[À-ÿ]{{4}}")
-"""Marks of misread Russian, such as «Ќазвание» or «Ðîìàøêà» for «Название» or «Ромашка».
+_MISREAD = re.compile(
+    f"[{SOUTH_SLAVIC_LETTERS}]|[À-ÿ]{{4}}"
+    rf"|^[\0-\x7f]*\b[{CYRILLIC_LOWER}à-ÿ][{CYRILLIC_UPPER}À-Þ]+\b"
+)
+"""Marks of misread Russian: «Ќазвание», «Ðîìàøêà», or «оЕФ» for «Нет» as the first word.
 
 The library takes any language for possible, and often ranks such a reading first.
 """

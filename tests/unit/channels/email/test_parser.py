@@ -97,6 +97,14 @@ def test_short_or_upper_case_text_without_a_charset_is_cp1251(text: str) -> None
     assert parse_email(f"\n{text}".encode("cp1251")).text == text
 
 
+@pytest.mark.parametrize("charset", ["cp1251", "koi8-r"])
+@pytest.mark.parametrize(
+    "text", ["Да", "Нет", "Да.", "За!", "Буду", "Ок", "Re: Нет", "Мощность 5 кВт"]
+)
+def test_one_russian_word_is_read_in_either_charset(text: str, charset: str) -> None:
+    assert parse_email(f"\n{text}".encode(charset)).text == text
+
+
 @pytest.mark.parametrize("declared", ["", "; charset=utf-8"])
 def test_western_text_with_a_missing_or_wrong_charset_is_read(declared: str) -> None:
     text = "Müller GmbH will attend, and so will José."
