@@ -8,18 +8,24 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from itertools import filterfalse
+from itertools import filterfalse, pairwise
 
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
 from bot.lib.parsing.name_ends import AFTER_WHOLE_NAME, LINK, OUTSIDE_QUOTES
 from bot.lib.parsing.organisation_lines import PIECE, is_surely_person, mark_row_numbers
+from bot.lib.parsing.shapes import looks_like_organisation
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, excerpt
-from bot.plugins.spreadsheet_import.headers import is_built_in_heading
+from bot.plugins.spreadsheet_import.headers import is_built_in_heading, is_status_heading
 from bot.plugins.spreadsheet_import.models import Entry, Note, NoteKind
 
 _GAP_AFTER_NAME = re.compile(
     rf"(?<=\S\S){AFTER_WHOLE_NAME}(?<!^LLC)(?<!\. LLC) (?=\w){OUTSIDE_QUOTES}"
 )
+_STATUS_BEFORE_PERSON = re.compile(
+    rf"^([^;]*; [a-z{CYRILLIC_LOWER} ]{{2,40}}) (?=[A-Z{CYRILLIC_UPPER}]\w+ )"
+)
+"""Matches up to the end of the status in «АО «Юг»; на паузе Ким Олег»."""
 _WHOLE_NAME = re.compile(rf"{AFTER_WHOLE_NAME}\.?$")
 _SEPARATOR = re.compile(r"[;|\t]| [—–-] | {2}")
 _LINK = re.compile(LINK)
@@ -36,7 +42,8 @@ def restore_separators(text: str) -> tuple[str, str]:
     marked = mark_row_numbers(text)
     is_numbered = marked != text
     lines = marked.split("\n")
-    has_header = _is_header(lines[0])
+    has_statuses = bool(find_status_heading(text))
+    has_header = has_statuses or _is_header(lines[0])
     if has_header:
         lines[0] = ""
 
@@ -49,6 +56,8 @@ def restore_separators(text: str) -> tuple[str, str]:
     for index, line in enumerate(lines):
         if line in with_cells:
             lines[index] = _GAP_AFTER_NAME.sub("; ", line, count=1)
+        if has_statuses:
+            lines[index] = _STATUS_BEFORE_PERSON.sub(r"\1; ", lines[index], count=1)
     if has_header or with_cells or with_links:
         return "\n".join(lines), "\n".join(unseparated)
     return marked, ""  # a single column
@@ -57,6 +66,19 @@ def restore_separators(text: str) -> tuple[str, str]:
 def _is_header(line: str) -> bool:
     words = line.split()[:_MAX_HEADINGS]
     return bool(PIECE.fullmatch(line)) and sum(map(is_built_in_heading, words)) >= _MIN_HEADINGS
+
+
+def find_status_heading(text: str) -> str:
+    """Return "Status" if the first line is a header such as "Company Status Email", or else ""."""
+    line, _, body = text.partition("\n")
+    words = line.split()[:_MAX_HEADINGS]
+    if not PIECE.fullmatch(line) or line.endswith(":") or looks_like_organisation(line):
+        return ""
+    may_be_name = len(words) < _MIN_HEADINGS and not _GAP_AFTER_NAME.search(body)
+    if may_be_name or not any(map(is_built_in_heading, words[:2])):
+        return ""
+    headings = [*map(" ".join, pairwise(words[1:])), *words[1:]]
+    return next(filter(is_status_heading, headings), "")
 
 
 def check_names(entry: Entry, run_on_text: str) -> Entry:

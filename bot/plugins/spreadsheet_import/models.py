@@ -179,6 +179,8 @@ class Entry:
     """Whether its person has the telephone or address of somebody who was erased."""
     status_words: str = ""
     """What the list says about its status, if staff must be asked what that means."""
+    blank_status_title: str = ""
+    """The heading over the list's statuses, under which staff are asked if this row has none."""
 
     @classmethod
     def from_fields(cls, fields: dict[str, Any]) -> Entry:

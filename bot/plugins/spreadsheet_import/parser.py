@@ -16,7 +16,13 @@ from bot.lib.parsing.shapes import looks_like_organisation, normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import join_filled
 from bot.plugins.figures.columns.models import RegisterColumn
-from bot.plugins.spreadsheet_import import lost_tabs, other_columns, pasted, status_remarks
+from bot.plugins.spreadsheet_import import (
+    lost_tabs,
+    other_columns,
+    pasted,
+    pasted_statuses,
+    status_remarks,
+)
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt
 from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,
@@ -178,6 +184,7 @@ def _with_status_remarks(
     for number, title in enumerate(header.titles, start=1):
         if number in numbers and is_status_heading(title):
             status_keys[number] = "status"
+    blank_title = _find_title_of_statuses(entries, cells_by_row, header, {**keys, **status_keys})
     for entry in entries:
         if entry.values.get("status") == OrganisationStatus.OBSERVES:
             yield entry
@@ -186,7 +193,23 @@ def _with_status_remarks(
         words = status_remarks.find_remark(cells, header.titles, numbers)
         if not words and "status" not in entry.values:
             words = _extract_values(status_keys, cells).get("status", sections.get(entry.row, ""))
-        yield replace(entry, status_words=excerpt(words, MAX_UNREAD_CHARS))
+        words = excerpt(words, MAX_UNREAD_CHARS)
+        yield replace(entry, status_words=words, blank_status_title=blank_title)
+
+
+def _find_title_of_statuses(
+    entries: Sequence[Entry],
+    cells_by_row: Mapping[int, Sequence[str]],
+    header: Header,
+    keys: Mapping[int, str],
+) -> str:
+    """Return the heading of the column of statuses; "" if there is none, or it is empty."""
+    for number, title in enumerate(header.titles, start=1):
+        if keys.get(number) != "status":
+            continue
+        if any(_extract_values({number: "status"}, cells_by_row[each.row]) for each in entries):
+            return excerpt(title)
+    return ""
 
 
 def _note_other_sheets(
@@ -228,12 +251,14 @@ def parse_pasted(
     if rows := pasted.split_table(text):
         return parse_sheets({"": rows}, layout, parser, own_columns=own_columns)
     table, run_on_text = lost_tabs.restore_separators(text)
+    heading = lost_tabs.find_status_heading(text)
     text = table or "\n".join(map(split_enumeration, text.splitlines()))
     rows = pasted.split_lines(text)
     sheets = {"": rows} if rows else {}
     parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
     entries = _mark_lines(parsed.entries, text.splitlines())
-    return replace(parsed, entries=[lost_tabs.check_names(each, run_on_text) for each in entries])
+    checked = [lost_tabs.check_names(each, run_on_text) for each in entries]
+    return replace(parsed, entries=pasted_statuses.with_statuses(checked, heading, parser))
 
 
 def _mark_lines(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:

@@ -57,7 +57,7 @@ _DITTO = re.compile(
 _TITLE = re.compile(rf"^(?:{LIST_TITLE_WORDS})\b|:$", re.IGNORECASE)
 _POSITION = re.compile(rf"[a-z{CYRILLIC_BASIC_LOWER}]{{3}}|C[A-Z]O$")
 """The start of what may be a job title after a name: a word in lower case, or "CEO", "CTO"."""
-_MISTYPED_CONTACT = re.compile(
+MISTYPED_CONTACT = re.compile(
     rf"@|[a-z)]\.[a-z]{{2}}|\b(?:{PHONE_LABEL}|{PASTED_INN_LABEL}|{PASTED_OGRN_LABEL})\b|\d-\d\d",
     re.IGNORECASE,
 )
@@ -179,7 +179,7 @@ def _with_organisation(line: str, parts: list[Part], *, expects_person: bool) ->
         return [parts[0], ("name", parts[1][1])]
     if first_key == "position" and not JOB_TITLE.match(first):  # «Центр Специалист»
         first_key = "rest"
-    has_contact = any(_MISTYPED_CONTACT.search(text) for _, text in parts[1:])
+    has_contact = any(MISTYPED_CONTACT.search(text) for _, text in parts[1:])
     if set(keys) <= {"short_name", "rest", "name"} and not (is_person or has_person or has_contact):
         name, description = split_description(line)  # other commas and dashes are part of the name
         return [("short_name", name), ("rest", description)]
@@ -231,7 +231,7 @@ def _add_parts(rows: list[_NumberedRow], number: int, parts: Sequence[Part]) -> 
     previous_key = ""
     for index, (part_key, text) in enumerate(parts):
         is_position = part_key == "rest" and previous_key == "name" and _POSITION.match(text)
-        if _MISTYPED_CONTACT.search(text):
+        if MISTYPED_CONTACT.search(text):
             is_position = False
         key = "position" if is_position else part_key
         previous_key = key

@@ -455,7 +455,11 @@ class _Statuses:
         if stated:
             status = OrganisationStatus(stated[0])
         is_authority = details.legal_form == organisation_rules.AUTHORITY
-        if words or (is_authority and not stated and status is OrganisationStatus.VOTES):
+        votes_by_default = not stated and status is OrganisationStatus.VOTES
+        title = plan.rows[0].blank_status_title
+        if title and votes_by_default and not (words or is_authority):
+            words = f"{title}: —"
+        if words or (is_authority and votes_by_default):
             answer = self._ask(words, details.short_name)
             if answer is StatusAnswer.LEAVE_OUT:
                 note = Note(NoteKind.EXCLUDED, values={"cell": details.short_name})

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 
+from bot.lib.parsing.name_ends import AFTER_WHOLE_NAME
 from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.parsing.text import has_letters
 from bot.plugins.spreadsheet_import.reading.sheets import Row
@@ -16,8 +17,10 @@ from bot.plugins.spreadsheet_import.vocabulary import STATUS_WORDS, SUBHEADINGS,
 
 _SEARCHED_CHARS = 300
 _STATUS_WORD = re.compile(rf"\b(?:{STATUS_WORDS})\b", re.IGNORECASE)
+_CONTACT = r"(?:\S+@|(?:\+\d|8)[\d ()-]{9})"
 _STATUS_PART = re.compile(
-    rf"(?: ?[,;:|\t(—–]| -) *((?:{STATUS_WORDS})\b[^,;|\t()@«»\"]{{0,60}})(?:\)|(?=[,;|\t]|$))",
+    rf"(?: ?[,;:|\t(—–]| -|{AFTER_WHOLE_NAME} ) *((?:{STATUS_WORDS})\b[^,;|\t()@«»\"]{{0,60}}?)"
+    rf"(?:\)|(?=[,;|\t]|$| {_CONTACT}))",
     re.IGNORECASE,
 )
 _SUBHEADING = re.compile(

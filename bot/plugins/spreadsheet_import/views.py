@@ -356,6 +356,7 @@ def _describe_new_votes(plan: Plan) -> list[Text]:
         role = planned.organisation.details.cluster_role
         has_status = any("status" in row.values or row.status_words for row in planned.rows)
         has_status |= planned.organisation.details.legal_form == "authority"  # she was asked
+        has_status |= bool(planned.rows[0].blank_status_title)  # and about a blank status too
         if planned.organisation.votes and role == "authority":
             authorities.append(planned.organisation.name)
         elif planned.organisation.votes and not (role or has_status):

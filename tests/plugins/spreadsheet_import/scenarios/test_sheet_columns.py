@@ -196,8 +196,16 @@ async def test_preview_says_who_would_get_a_vote_unasked(cluster: World) -> None
 
     shown = cluster.unfolded(ORGANISER)
     assert has_text(shown, "import-authorities-vote", count=1, names="Минпромторг")
-    assert has_text(shown, "import-vote-without-role", count=1)
+    assert has_text(shown, "import-status-words", words="Статус: —")
+
+    await cluster.presses(ORGANISER, ru("import-make-voters"))
+    shown = cluster.unfolded(ORGANISER)
     assert has_text(shown, "import-further-voters", count=1, names="Петров Пётр")
+
+
+async def test_preview_counts_the_votes_of_which_the_list_says_nothing(cluster: World) -> None:
+    await paste_list(cluster, "Название;ФИО\nООО «Лад»;Иванова Анна")
+    assert has_text(cluster.unfolded(ORGANISER), "import-vote-without-role", count=1)
 
 
 async def test_preview_names_organisations_with_an_address_but_no_person(cluster: World):

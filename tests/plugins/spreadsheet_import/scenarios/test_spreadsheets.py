@@ -133,7 +133,8 @@ async def test_statuses_roles_and_bad_rows(cluster: World) -> None:
         "Строка 8: 5499000025 — нет названия организации",
     ):
         assert finding in preview
-    await cluster.presses(ORGANISER, ru("import-make-voters"), ru("import-confirm"))
+    make_voters = ru("import-make-voters")  # the blank status, and then the ministry
+    await cluster.presses(ORGANISER, f"1. {make_voters}", f"2. {make_voters}", ru("import-confirm"))
     assert cluster.labels(ORGANISER)[0] == ru("not-joined")
     statuses = await cluster.rows("SELECT status FROM organisations ORDER BY id")
     assert statuses == [("votes",), ("votes",), ("observes",)]

@@ -118,3 +118,66 @@ def test_no_column_is_called_left_out_if_all_its_people_are_listed() -> None:
     assert names(parsed) == ["Лад", "Юг"]
     assert [each.values["name"] for each in parsed.entries] == ["Ким Олег", "Цой Анна"]
     assert not parsed.left_out
+
+
+@pytest.mark.parametrize(
+    ("lines", "asked"),
+    [
+        (("Название;Статус", f"{LAD};участник", f"{YUG};"), ["Статус: —"]),
+        (("Name;Voting", f"{LAD};Yes", f"{YUG};"), ["Voting: —"]),
+        (("Название;Статус;ФИО", f"{LAD};участник;Ли Ян", f"{LAD};;Ким Олег"), []),
+        (("Название;Статус", f"{LAD};"), []),
+    ],
+)
+def test_a_blank_status_among_filled_ones_is_asked_about(
+    lines: tuple[str, ...], asked: list[str]
+) -> None:
+    plan = to_plan(parse_lines(*lines))
+    assert [each.words for each in plan.unanswered_statuses] == asked
+    assert voters(plan) == [LAD]
+
+
+@pytest.mark.parametrize(
+    ("text", "asked"),
+    [
+        (f"Организация Статус\n{LAD} участник\n{YUG} исключен", ["исключен"]),
+        (f"Организация Статус\n{LAD} участник\n{YUG}", ["Статус: —"]),
+        (
+            f"Организация Статус Почта\n{LAD} участник a@lad.ru\n{YUG} на паузе b@yug.ru",
+            ["на паузе"],
+        ),
+        (f"Company Status Email\n{LAD} Member a@lad.ru\n{YUG} Paused b@yug.ru", ["Paused"]),
+        (
+            f"Организация Право голоса Телефон\n{LAD} да {PHONE}\n{YUG} нет {OTHER_PHONE}",
+            ["Право голоса: —"],
+        ),
+        (f"{LAD}\n{YUG} наблюдатель", []),
+        (f"{LAD}\n{YUG} исключен b@yug.ru", ["исключен"]),
+        (f"1. {LAD} — участник\n2. {YUG} — кандидат", ["кандидат"]),
+    ],
+)
+def test_a_status_counts_in_lines_that_have_lost_their_tabs(text: str, asked: list[str]) -> None:
+    plan = to_plan(paste(text))
+    assert sorted(each.organisation.name for each in plan.new) == [YUG, LAD]
+    assert voters(plan) == [LAD]
+    assert [each.words for each in plan.unanswered_statuses] == asked
+
+
+def test_a_telephone_after_a_status_is_kept() -> None:
+    [entry] = paste(f"{YUG}, исключен 8 913 111-22-33").entries
+    assert (entry.status_words, entry.values["phone"]) == ("исключен", PHONE)
+
+
+def test_one_observer_does_not_make_the_other_lines_remarks_statuses() -> None:
+    plan = to_plan(paste(f"{LAD} — оптика\nАО «Обь» — торговля\n{YUG}, наблюдатель"))
+    assert sorted(voters(plan)) == ["АО «Обь»", LAD]
+
+
+def test_the_person_after_a_status_is_kept() -> None:
+    text = f"Организация Статус Руководитель\n{YUG} на паузе Ким Олег Ильич"
+    [entry] = paste(text).entries
+    assert (entry.status_words, entry.values["name"]) == ("на паузе", "Ким Олег Ильич")
+
+
+def test_a_first_name_of_two_headings_is_no_header() -> None:
+    assert names(paste(f"Компания Статус\n{LAD}")) == ["Компания Статус", LAD]
