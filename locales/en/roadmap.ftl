@@ -158,7 +158,7 @@ roadmap-rows-added = { $count ->
        *[other] { $count } milestones have
     } been added.
 roadmap-rows-hint = The phase is “{ phase-development }”.
-roadmap-rows-left-out = <b>Left out, as the date is missing, unclear or past:</b>
+roadmap-rows-left-out = <b>Left out, as the date is missing, unclear, past or on another weekday:</b>
     { $lines }
     To add them, correct your list: one milestone and one date on each line.
 roadmap-rows-known = <b>Already on the road map, and not added again:</b>

@@ -10,10 +10,10 @@ from datetime import datetime
 
 from bot.framework.forms.engine import Form, ParseContext
 from bot.framework.request import Request
-from bot.lib.parsing.date_checks import MessageDates, check_not_passed, fix_days, survey_dates
+from bot.lib.parsing.date_checks import MessageDates, fix_days, has_passed_since, survey_dates
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.sentences import Reading, list_dates, says, to_sentences
-from bot.lib.refusal import Refusal, require_target
+from bot.lib.refusal import require_target
 from bot.lib.vocabulary.reading import SECOND_THOUGHTS
 
 
@@ -58,9 +58,7 @@ def _find_doubt(
     message: MessageDates, answer: str, correction: str, written_at: datetime, now: datetime
 ) -> str:
     """Return the words with which the question is asked, or "" if the answer holds."""
-    try:
-        check_not_passed(answer, written_at, now)
-    except Refusal:
+    if has_passed_since(answer, written_at, now):
         return answer
     if correction and all(map(tokenise, answer.splitlines())):
         return correction

@@ -7,19 +7,25 @@ months that she names, the words that put an hour in doubt, and the day on which
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, time
+from datetime import datetime, time, timedelta
 from typing import cast
 from zoneinfo import ZoneInfo
 
 from bot.lib.parsing.date_tokens import any_of, tokenise
-from bot.lib.parsing.datetimes import list_possible_days, refusal_with_suggestion
+from bot.lib.parsing.datetimes import (
+    is_minutes_from_now,
+    list_possible_days,
+    parse_future_datetime,
+    refusal_with_suggestion,
+)
 from bot.lib.parsing.sentences import (
     DateWords,
     is_filler,
     is_only_about_answers,
     is_quoted,
+    list_backward_days,
     list_dates,
     says,
     search,
@@ -40,6 +46,7 @@ from bot.lib.vocabulary import reading as words
 
 _NUMBER = any_of([*date_words.NUMBER_WORDS.keys() - {"a", "an"}, *date_words.CLOCK_WORDS])
 _MORE_OF_HOUR = rf"^(?:\d\d?|{_NUMBER}|{words.PART_OF_HOUR})\b(?! (?:{words.COUNTED_THINGS}))"
+_TO_HOUR = rf"^{date_words.MINUTES_TO_HOUR} (?:\d\d?|{_NUMBER})\b"
 _ZONE = rf"\b(?:(?:utc|gmt|{date_words.MOSCOW}) ?[+-]\d\d?|utc|gmt|{any_of(date_words.ZONES)})\b"
 _WHOLE_HOURS_FROM_UTC = r"^(?:[+-](?:\d(?::00)?|(?:0\d|1[0-2])(?::?00)?)|z)$"
 _LOCAL = "local"
@@ -55,6 +62,8 @@ class MessageDates:
     """The one zone that she names, as `tokenise` reads it: "msk" or "utc+7". Otherwise ""."""
     hour_doubt: str
     """A sentence after which no hour is certain, such as "at 10 7" or "Times are in PST"."""
+    backward_days: Mapping[int, str]
+    """The 26 of "26 or 2 March", which may be in another month, with its sentence."""
 
     def find_doubt(self, answer: str, now: datetime) -> str:
         """Return her words that disagree with what was read, which has a date on each line."""
@@ -64,6 +73,8 @@ class MessageDates:
                 return self.hour_doubt
             if not {"day", "month", "year"} <= tokens.keys():
                 continue  # it is still in her words, which the question's parser checks
+            if int(tokens["day"]) in self.backward_days:
+                return self.backward_days[int(tokens["day"])]
             if lone_day := self._find_day_out_of_month(tokens):
                 return lone_day.sentence.typed
             if other_weekday := self._find_other_weekday(tokens, now):
@@ -74,9 +85,9 @@ class MessageDates:
         """Return "Wednesday 9 March" if that day was read, although it is a Tuesday."""
         days = list_possible_days(tokens, now)
         for each in self.dates:
-            if {"weekday", "date"} <= each.tokens.keys() and not each.is_denied:
-                is_read = days and days == list_possible_days(tokenise(each.tokens["date"]), now)
-                if is_read and not list_possible_days(each.tokens, now):
+            if is_on_other_weekday(each, now) and not each.is_denied:
+                is_read = days == list_possible_days(tokenise(each.tokens["date"]), now)
+                if days and is_read:
                     return each
         return None
 
@@ -122,6 +133,11 @@ class MessageDates:
         return bool(self.zone) and all(map(_name_zone_in_clause, filter(None, split_clauses(line))))
 
 
+def is_on_other_weekday(each: DateWords, now: datetime) -> bool:
+    """Return True for "Wednesday 9 March" if that day is a Tuesday."""
+    return {"weekday", "date"} <= each.tokens.keys() and not list_possible_days(each.tokens, now)
+
+
 def _may_lend_month(each: DateWords) -> bool:
     return not (each.is_denied or is_only_about_answers(each.clause))
 
@@ -142,7 +158,8 @@ def survey_dates(text: str) -> MessageDates:
     zone = ""
     if len(zones) == 1:
         zone = "".join(zones.keys() - {_LOCAL, _UNKNOWN})
-    return MessageDates(dates, zone, "".join(each.typed for each in doubts[:1]))
+    backward_days = {day: each.typed for each in sentences for day in list_backward_days(each.text)}
+    return MessageDates(dates, zone, "".join(each.typed for each in doubts[:1]), backward_days)
 
 
 def _restates_hour(each: DateWords) -> bool:
@@ -155,7 +172,8 @@ def _is_cut_short(hour: DateWords) -> bool:
     """Return whether a number that was not read follows a whole hour: «в десять ноль пять»."""
     is_whole = not hour.tokens.keys() & {"minute", "end_minute"}
     is_last = says(rf"(?:\d|{_NUMBER}|{date_words.O_CLOCK})$", hour.text)
-    return is_whole and is_last and says(_MORE_OF_HOUR, hour.after)
+    is_before_hour = says(_TO_HOUR, f"{hour.text.split()[-1]} {hour.after}")
+    return is_whole and is_last and (is_before_hour or says(_MORE_OF_HOUR, hour.after))
 
 
 def _find_zone_of_hour(hour: DateWords) -> str:
@@ -201,20 +219,27 @@ def complete_lines(lines: Sequence[str]) -> list[str]:
     A line that only names the zone is left out.
 
     Raises:
-        Refusal: If an hour or its zone is unclear.
+        Refusal: If an hour, its zone or the month of a day is unclear.
     """
     message = survey_dates("\n".join(lines))
     if message.hour_doubt:
         raise Refusal("date-shape", typed=message.hour_doubt)
-    return [message.complete(line) for line in lines if not message.is_zone_note(line)]
+    completed = [message.complete(line) for line in lines if not message.is_zone_note(line)]
+    for line in completed:
+        if "number" in tokenise(line) and any(each.month for each in message.dates):
+            raise Refusal("date-shape", typed=line)
+    return completed
 
 
-# A text that was written on an earlier day
+# A text that was written earlier
 
 
 def fix_days(text: str, written_at: datetime, now: datetime) -> str:
-    """Write out each day that means another one now: "by tomorrow" becomes "by 31.01.2027"."""
-    if written_at.date() == now.date():
+    """Write out each day that means another one now: "by tomorrow" becomes "by 31.01.2027".
+
+    "In 2 hours" is written out with its time.
+    """
+    if written_at.date() == now.date() and now - written_at < timedelta(minutes=1):
         return text
 
     def fix(cell: re.Match[str]) -> str:
@@ -230,6 +255,8 @@ def fix_days(text: str, written_at: datetime, now: datetime) -> str:
 
 def _fix_day(each: DateWords, written_at: datetime, now: datetime) -> str:
     """Words with two meanings, such as "next Friday", give both days, and so are asked about."""
+    if is_minutes_from_now(each.tokens):
+        return _fix_moment(each, written_at)
     days = list_possible_days(each.tokens, written_at)
     if not days or days == list_possible_days(each.tokens, now):
         return each.text
@@ -242,9 +269,26 @@ def _fix_day(each: DateWords, written_at: datetime, now: datetime) -> str:
     return lead + " ".join(filter(None, parts)) + end
 
 
+def _fix_moment(each: DateWords, written_at: datetime) -> str:
+    try:
+        moment = parse_future_datetime(each.text, written_at, cast("ZoneInfo", written_at.tzinfo))
+    except Refusal:
+        return each.text
+    return f"{moment:%d.%m.%Y %H:%M}"
+
+
+def has_passed_since(text: str, written_at: datetime, now: datetime) -> bool:
+    """Return whether `check_not_passed` refuses the text."""
+    try:
+        check_not_passed(text, written_at, now)
+    except Refusal:
+        return True
+    return False
+
+
 def check_not_passed(text: str, written_at: datetime, now: datetime) -> None:
     """Raise Refusal if a date was still ahead when she wrote it, but has passed since."""
-    for reading in resolve(text, written_at)[0][:1]:
+    for reading in resolve(fix_days(text, written_at, now), written_at)[0][:1]:
         if not resolve(reading, now)[0]:
             day = datetime.strptime(reading[:10], "%d.%m.%Y").date()  # noqa: DTZ007 - only a day
             if day < now.date():

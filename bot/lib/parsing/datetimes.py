@@ -114,7 +114,7 @@ def parse_future_datetime(
     cleaned = parse_line(text, limit=MAX_DATE_CHARS)
     tokens = tokenise(cleaned)
     phrase = DatePhrase(tokens, now.astimezone(zone), zone, parse_time_of_day(tokens))
-    if _is_minutes_from_now(tokens):
+    if is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned)
     day, at = _resolve_day_and_time(phrase, cleaned=cleaned, default_day=default_day)
     if tokens.keys() & {"end", "length"} and not is_start:
@@ -152,7 +152,7 @@ def parse_period(
         is_period=True,
         is_past=is_past,
     )
-    if _is_minutes_from_now(tokens):
+    if is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned), None
     day, start_time = _resolve_day_and_time(phrase, cleaned=cleaned, default_day=default_day)
     end_time = _parse_end_time(tokens, day, start_time)
@@ -258,7 +258,7 @@ def parse_past_date(text: str, now: datetime, zone: ZoneInfo) -> date:
 
 
 def _resolve_day_alone(phrase: DatePhrase, *, if_unread: Refusal) -> date:
-    day = None if _is_minutes_from_now(phrase.tokens) else resolve_date(phrase)
+    day = None if is_minutes_from_now(phrase.tokens) else resolve_date(phrase)
     if day is None:
         raise if_unread
     if {"time", "part", "zone", "length"} & phrase.tokens.keys():
@@ -274,7 +274,7 @@ def _day_if_time_only(phrase: DatePhrase, default_day: date | None) -> date | No
     return None
 
 
-def _is_minutes_from_now(tokens: Mapping[str, str]) -> bool:
+def is_minutes_from_now(tokens: Mapping[str, str]) -> bool:
     """Return whether the phrase counts minutes or hours from now, as "in half an hour" does."""
     unit, _amount = parse_duration(tokens)
     return unit is DurationUnit.MINUTE
@@ -361,7 +361,7 @@ def resolve_date(phrase: DatePhrase) -> date | None:
 
 def list_possible_days(tokens: Mapping[str, str], now: datetime) -> list[date]:
     """Return the days, past ones too, that a phrase can mean at a time in the cluster's zone."""
-    if _is_minutes_from_now(tokens):
+    if is_minutes_from_now(tokens):
         return []
     try:
         zone = cast("ZoneInfo", now.tzinfo)

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from datetime import datetime
 
 from bot.lib.parsing.date_tokens import any_of
+from bot.lib.parsing.datetimes import is_minutes_from_now
 from bot.lib.parsing.sentences import (
     ENDING,
     DateWords,
@@ -108,6 +109,8 @@ def _may_state_deadline(sentence: Sentence, now: datetime) -> bool:
     if limits or list_days(left, now):
         return True
     if any("week" in each.tokens or not each.has_day for each in left):  # "this week", "by noon"
+        return True
+    if any(is_minutes_from_now(each.tokens) for each in left):
         return True
     return any(map(names_span, split_clauses(sentence.prose)))
 

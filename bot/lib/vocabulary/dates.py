@@ -310,6 +310,8 @@ RUSSIAN_HOURS = "ч(?:ас(?:а|ов)?)?"
 """The word "hours" and its abbreviation, as in «10:00 часов»."""
 HOUR_LETTER = "ч"
 """The "h" of «10ч30», which is 10:30."""
+MINUTES_TO_HOUR = "(?:five|ten) to"
+"""What may be minutes before an hour, or else the start of a range: "ten to eleven"."""
 MINUTES = "мин(?:уты|ут)?"
 """The word "minutes" and its abbreviation."""
 

@@ -21,9 +21,9 @@ async def cluster(world: World) -> World:
     return world
 
 
-async def forward(world: World, text: str) -> str:
-    """Forward, on Monday 2 March, what the chair wrote on Saturday 28 February."""
-    world.telegram.say_forwarded(ORGANISER, text, "Председатель", TWO_DAYS_SECONDS)
+async def forward(world: World, text: str, age_seconds: int = TWO_DAYS_SECONDS) -> str:
+    """Forward, on Monday 2 March, what the chair wrote: by default on Saturday 28 February."""
+    world.telegram.say_forwarded(ORGANISER, text, "Председатель", age_seconds)
     await world.settle()
     return world.screen(ORGANISER)
 
@@ -81,3 +81,15 @@ async def test_a_long_move_that_is_unclear_is_quoted(cluster: World):
         "если не получится договориться о зале, на 27 марта"
     )
     assert has_text(await cluster.says(ORGANISER, text), "form-doubt", words=...)
+
+
+async def test_hours_count_from_when_it_was_written(cluster: World):
+    await start_move(cluster)
+    assert "2 марта, 11:0" in await forward(cluster, "через 2 часа", age_seconds=3600)
+
+
+async def test_hours_that_have_passed_since_are_asked_about(cluster: World):
+    await start_move(cluster)
+    question = await forward(cluster, "через 2 часа", age_seconds=3 * 3600)
+    assert has_text(question, "date-passed", at=..., offer="none")
+    assert ru("record-save") not in cluster.labels(ORGANISER)

@@ -19,6 +19,7 @@ from bot.features.roadmap.rows import read_rows
 from bot.framework.forms.checked_reading import read_checked
 from bot.framework.forms.engine import ParseContext, parse_answers
 from bot.lib.parsing.date_checks import fix_days
+from bot.lib.parsing.datetimes import HourNeededError, parse_period
 from bot.lib.refusal import Refusal
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
@@ -223,3 +224,65 @@ def test_a_list_that_is_typed_into_the_field_shares_its_zone_and_month():
     assert titles.splitlines() == [date_title(at(date(2027, 3, day), 15)) for day in (9, 11)]
     with pytest.raises(Refusal):
         question.parse("9 марта 11:00 мск\n10 марта 11:00 екб\n11 марта 11:00", context)
+
+
+@in_both_languages
+def test_days_that_would_run_backwards_in_one_month_are_asked_about(language: str):
+    shapes = {
+        "ru": ["{a}-го или {b} {m}", "{a} или {b} {m} в 11:00"],
+        "en": ["The {a}th or the {b}th of {m}", "{a} or {b} {m}", "{m} {a} or {b}"],
+    }
+    for random, now, day in list_cases():
+        month = format_date(day, "MMMM", language)
+        text = random.choice(shapes[language]).format(a=random.randint(24, 28), b=day.day, m=month)
+        assert read("poll", text, now) == ASKED, text
+
+
+@pytest.mark.parametrize("text", ["11-го\n9 марта", "30 марта\n2-го"])
+def test_a_typed_list_puts_no_other_month_beside_hers(text: str):
+    with pytest.raises(Refusal):
+        POLL_FORM.questions_by_key[DATES].parse(text, ParseContext({}, NOW, is_whole_answer=True))
+
+
+def test_a_room_s_number_before_the_day_is_no_day():
+    assert read("meeting", "Board in room 25, 12 March at 10:00") == at(date(2027, 3, 12), 10)
+
+
+@pytest.mark.parametrize("hour", ["at ten to eleven", "at Ten to 11", "at five to nine"])
+def test_minutes_before_the_hour_are_no_range(hour: str):
+    for job, shape in ONE_TIME["en"].items():
+        assert read(job, shape.format(f"9 March {hour}")) == ASKED, job
+    with pytest.raises(Refusal):
+        parse_period(f"9 March {hour}", NOW, ZONE)
+
+
+def test_a_range_in_words_begins_with_from():
+    day = date(2027, 3, 9)
+    with pytest.raises(HourNeededError):
+        read("meeting", "Board on 9 March. Ten to eleven")
+    assert parse_period("9 March from ten to eleven", NOW, ZONE) == (at(day, 10), at(day, 11))
+    assert read("meeting", "Board on 9 March from ten to eleven") == at(day, 10)
+
+
+@in_both_languages
+def test_a_list_of_milestones_takes_no_date_that_is_not_on_her_weekday(language: str):
+    for random, now, day in list_cases():
+        other = day + timedelta(days=random.randint(1, 6))
+        wrong, right = (format_date(each, "E", language) for each in (other, day))
+        due = format_date(day, "d MMMM", language)
+        plan = f"Alpha — {wrong} {due}\nBeta — {right} {due}\nGamma\t{due} ({wrong})"
+        assert [row.due for row in read_rows(plan, now)] == [None, day, None], plan
+
+
+@pytest.mark.parametrize("text", ["через 2 часа", "in 2 hours"])
+def test_the_hours_of_a_forward_count_from_when_it_was_written(text: str):
+    assert fix_days(text, NOW - timedelta(minutes=45), NOW) == "01.02.2027 10:15"
+    assert fix_days(text, NOW - timedelta(hours=10), NOW) == "01.02.2027 01:00"
+
+
+@pytest.mark.parametrize("deadline", ["Ответьте через 2 часа", "Please reply in 90 minutes"])
+def test_a_deadline_in_hours_is_not_hidden_by_the_default(deadline: str):
+    form, answers, _key = JOBS["poll"]
+    text = f"Когда удобно: 9 или 10 марта? {deadline}"
+    reading = read_checked(NO_REQUEST, form, text, ParseContext(answers, NOW), NOW)
+    assert list(reading.doubts.values()) == [deadline]
