@@ -82,13 +82,8 @@ class SmtpClient:
         """Return why no email can be sent; None if the server worked at the last attempt."""
         return self._outages.current
 
-    def readiness_problems(self) -> list[str]:
-        """Return the server's answer during an outage; otherwise nothing."""
-        outage = self.find_outage()
-        return [outage.detail] if outage else []
-
     async def monitor(self) -> None:
-        """Keep `readiness_problems` current while nothing is being sent. Runs until cancelled."""
+        """Keep `find_outage` current while nothing is being sent. Runs until cancelled."""
         while True:
             with suppress(DeliveryError):
                 await self.check_login()
