@@ -605,8 +605,9 @@ async def test_somebody_listed_during_a_ballot_hears_of_it_once(
     await send_vote(cluster)
     await add_person(cluster, LAD, "Ким Олег, kim@example.org")
     await cluster.presses(ORGANISER, ru("welcome-send"))
-    _welcome, notice = emails_to(cluster, "kim@example.org")
+    notice, welcome = emails_to(cluster, "kim@example.org")  # ballots go first
     assert QUESTION in notice
+    assert QUESTION not in welcome
 
 
 async def test_a_ballots_preview_names_who_has_only_a_contact_to_reach(cluster: EmailWorld) -> None:
