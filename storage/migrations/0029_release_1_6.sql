@@ -261,6 +261,19 @@ UPDATE outbox SET body =
         '"main_columns": 8, ', ''),
         '"main_columns": 9, ', '')
 WHERE body LIKE '%"main_columns": %';
+UPDATE account_messages SET body =
+    replace(replace(replace(replace(replace(replace(replace(replace(replace(replace(body,
+        '"main_columns": 0, ', ''),
+        '"main_columns": 1, ', ''),
+        '"main_columns": 2, ', ''),
+        '"main_columns": 3, ', ''),
+        '"main_columns": 4, ', ''),
+        '"main_columns": 5, ', ''),
+        '"main_columns": 6, ', ''),
+        '"main_columns": 7, ', ''),
+        '"main_columns": 8, ', ''),
+        '"main_columns": 9, ', '')
+WHERE body LIKE '%"main_columns": %';
 
 -- =============================================================================
 -- Email survives a provider's refusals

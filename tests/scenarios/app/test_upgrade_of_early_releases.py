@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import shutil
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -130,6 +131,22 @@ async def test_confidential_values_leave_the_cards_and_stay_in_their_history(tmp
     assert link_subject in text
     assert "87" not in text
     assert "77-SECRET" not in text
+
+
+async def test_account_notice_that_waited_during_the_upgrade_is_sent(tmp_path: Path):
+    settings, facts = install_release(RELEASES_DIR / "1.0.0", tmp_path)
+    expires_at = int((facts.saved_at + timedelta(days=1)).timestamp() * 1_000_000)
+    with connect(settings) as old:  # both queues stored a message in the same way
+        old.execute(
+            "INSERT INTO account_messages (channel, address, body, not_before, expires_at)"
+            f" SELECT 'telegram', '{SECRETARY}', body, 0, {expires_at} FROM outbox"
+            " WHERE body LIKE '%main_columns%' ORDER BY id LIMIT 1"
+        )
+
+    async with start_cluster(settings, facts.saved_at) as world:
+        assert await world.rows("SELECT address FROM account_messages") == [(str(SECRETARY),)]
+        await deliver_queue(world)
+        assert await world.rows("SELECT address FROM account_messages") == []
 
 
 async def test_nothing_is_upgraded_until_the_file_can_be_written(tmp_path: Path):
