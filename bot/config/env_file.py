@@ -118,9 +118,12 @@ def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str])
     if name in allowed_names:
         return
     suggestions = get_close_matches(name.upper(), allowed_names, n=1)
+    problem = "an unknown name; allowed: the names in .env.example."
     if suggestions:
-        raise SettingsError(f"{location}: {name} is not a setting; did you mean {suggestions[0]}?")
-    raise SettingsError(f"{location}: an unknown name; allowed: the names in .env.example")
+        problem = f"{name} is not a setting; did you mean {suggestions[0]}?"
+    raise SettingsError(
+        f"{location}: {problem} After an upgrade, CHANGELOG.md says which lines to delete."
+    )
 
 
 def _check_not_truncated(binding: Binding, *, path: Path) -> None:

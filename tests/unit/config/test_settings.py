@@ -184,13 +184,17 @@ def test_webhook_path_is_derived_from_the_url(monkeypatch, url, path):
 
 def test_misspelt_name_gets_a_suggestion_without_its_value():
     write_env("BOT_TOKKEN=hunter2\n")
-    assert settings_error() == ".env, line 1: BOT_TOKKEN is not a setting; did you mean BOT_TOKEN?"
+    message = settings_error()
+    assert message.startswith(".env, line 1: BOT_TOKKEN is not a setting; did you mean BOT_TOKEN?")
+    assert "hunter2" not in message
 
 
 @pytest.mark.parametrize("line", ["CLUSTERS_DIR=", "WORKER_URL=", "CLUSTERS_DIR=clusters"])
 def test_a_removed_setting_is_refused_like_any_unknown_name(line):
     write_env(f"COUNTRY=KZ\n{line}\n")
-    assert ".env, line 2" in settings_error()
+    message = settings_error()
+    assert ".env, line 2" in message
+    assert "CHANGELOG.md says which lines to delete" in message
 
 
 def test_unknown_name_error_points_to_the_example_file():
