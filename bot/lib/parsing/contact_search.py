@@ -36,6 +36,8 @@ _FRAGMENT = re.compile(
 _AMOUNT = re.compile(r"\d+(?:\D+\d{3})*(?:\.\d+)?")
 """A plain number, or one that is grouped by thousands."""
 _DATE = re.compile(r"\b\d\d?[./]\d\d?[./]\d{4}|\b\d{4}-\d\d-\d\d\b|^\d\d\.\d\d?\.\d\d?$")
+_TENS_OF_BILLIONS = re.compile(r"\d\d(?:\s\d{3}){3}")
+"""An amount such as "82 500 000 000", which has the digits of a Russian telephone."""
 _WITH_RUSSIAN_PREFIX = re.compile(r"[78]\d{10}")
 _PREFIXES = ("", "00", "011", "810")
 """What is dialled before the code of a country."""
@@ -90,6 +92,8 @@ def _is_contact(fragment: re.Match[str]) -> bool:
 
 
 def _looks_like_phone(number: str) -> bool:
+    if _TENS_OF_BILLIONS.fullmatch(number):
+        return False
     digits = _digits(number)
     if _WITH_RUSSIAN_PREFIX.fullmatch(digits) or number.startswith(("+", "(")):
         return len(digits) >= _MIN_FULL_DIGITS

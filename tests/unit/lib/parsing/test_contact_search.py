@@ -69,7 +69,7 @@ def test_other_numbers_are_no_contacts(text: str) -> None:
 
 
 def test_all_contacts_are_removed_and_other_numbers_stay():
-    kept = "В 2025-2026 годах, до 01.06.2026: 1 500 000 руб., ИНН 5401234567."
+    kept = "В 2025-2026 годах, до 01.06.2026: 1 500 000 из 82 500 000 000 руб., ИНН 5401234567."
     text = f"{kept} Тел. 8 (383) 200-00-00, доб. 5 или 200-11-22; anna (at) lad.example"
 
     assert remove_all_contacts(text) == f"{kept} Тел. […] или […]; […]"
