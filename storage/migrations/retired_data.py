@@ -40,7 +40,10 @@ WHERE c.field = 'organisation_cluster_share' AND c.author_id IS NULL AND c.new_v
 ORDER BY c.id
 """
 _SELECT_CONTRACT_LINKS = """
-SELECT l.subject FROM changes c JOIN links l ON l.id = c.subject_id
+SELECT supplier.short_name || ' → ' || customer.short_name || ': ' || l.subject
+FROM changes c JOIN links l ON l.id = c.subject_id
+JOIN organisations supplier ON supplier.id = l.supplier_id
+JOIN organisations customer ON customer.id = l.customer_id
 WHERE c.field = 'link_contract' AND c.author_id IS NULL AND c.new_value = ''
 ORDER BY c.id
 """
@@ -72,7 +75,7 @@ class RetiredData:
     share_holders: list[str]
     """The organisations whose share of output was given in confidence, and is in their history."""
     contract_links: list[str]
-    """The subjects of the links with such a contract."""
+    """The links with such a contract, each as "supplier → customer: subject"."""
 
 
 def read_retired_data(connection: RawConnection) -> RetiredData:

@@ -128,7 +128,7 @@ async def test_confidential_values_leave_the_cards_and_stay_in_their_history(tmp
 
     text = read_saved_text(settings)
     assert "ООО «Обь-Имплант»" in text
-    assert link_subject in text
+    assert f"ООО «Приобская биокерамика» → ООО «Обь-Имплант»: {link_subject}\n" in text
     assert "87" not in text
     assert "77-SECRET" not in text
 
