@@ -511,7 +511,7 @@ async def test_her_ballot_email_promises_what_her_page_allows(
     await world.presses(replaced_by, ru("form-send-replacement"))
     await open_person(world, FIRM, HANNAS_NAME, ru("welcome-send"))
 
-    notice = world.mail.emails_to(email)[-1]
+    *_earlier, notice, _welcome = world.mail.emails_to(email)  # ballots go first
     assert has_text(notice["Subject"], "email-subject-vote", day=..., questions=...) == may_vote
     assert has_text(email_text(notice), "email-vote-can-change") == may_vote
     assert has_text(" ".join(email_text(notice).split()), "absentee-voted-before-you") != may_vote
