@@ -61,8 +61,9 @@ One more is allowed each hour, so one network cannot use up the daily limit of u
 A code that is entered does not count, so a hall is not held up.
 """
 EXTRA_EMAILS_PER_LISTED_ADDRESS = 2
-"""How many codes one network may get beyond those limits for a listed address that nobody has
-proved, and then one a day. A member can list strangers, so a listing alone does not lift them."""
+"""How many codes one network may get beyond those limits for an address that the cluster knows,
+and then one a day. Without it, whoever knows the members' addresses could use up the mailbox.
+A code that is entered does not count."""
 CODE_PATH = "/login/code"
 OLD_LINK_PARAMETER = "expired"
 """Makes /login explain that the visitor came by an emailed link that no longer works."""
@@ -84,8 +85,8 @@ class EmailLimits:
     """How often codes may be emailed.
 
     A code works only in the browser that asked for it, so a limit that others can use up would
-    lock the owner of an address out. The strict limits therefore count per network, or do not
-    apply to the addresses that their owners have proved.
+    lock the owner of an address out. The strict limits therefore count per network, or leave
+    each network a few extra codes for an address that the cluster knows.
     """
 
     def __init__(self, clock: Callable[[], float]) -> None:
@@ -122,6 +123,7 @@ class EmailLimits:
         for limit, key in self._limits_of_address(email, network):
             limit.charge(key, -1)
         self._mailboxes.charge(rate_limit_key(email), -1)
+        self._listed.charge(f"{network} {mailbox_key(email)}", -1)
         if self._refundable.pop((network, mailbox_key(email)), False):
             self._networks.charge(network, -1)
 
@@ -278,11 +280,10 @@ class EmailLogin:
 
     async def _send_if_known(self, email: str, network: str, message: RenderedScreen) -> None:
         address = email_address(email)
-        read = self.actions.database.read
-        if not await read(lambda store: store.people.find_by_address(address)):
-            return
-        is_proved = await read(lambda store: store.people.find_role_facts(address)) is not None
-        if is_proved or self.limits.charge_for_listed_email(email, network):
+        person = await self.actions.database.read(
+            lambda store: store.people.find_by_address(address)
+        )
+        if person and self.limits.charge_for_listed_email(email, network):
             await self._send_or_queue(email, message)
 
     async def _send_or_queue(self, email: str, message: RenderedScreen) -> SendOutcome:

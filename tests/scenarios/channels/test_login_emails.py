@@ -15,6 +15,8 @@ from tests.support.bot_process import free_port
 from tests.support.labels import ru
 from tests.support.problems import by_code
 from tests.support.smtp_server import SENDER, serve_smtp
+from tests.support.steps.people import list_by_email, register_organisers
+from tests.support.users import add_accounts
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite, find_emailed_code
 from tests.support.world import World, make_settings
 
@@ -92,6 +94,35 @@ async def test_attacker_cannot_lock_a_member_out(world: World, site: WebSite, na
         await request_login_email(site.new_client(), f"{name.format(number)}@ministry.example")
     site.transport = httpx.ASGITransport(site.asgi_app, client=("203.0.113.7", 1))
     assert "Подать заявку" in (await site.new_client().logs_in(VERA)).text
+
+
+async def test_one_network_gets_few_codes_for_members_addresses(
+    world: World, site: WebSite
+) -> None:
+    members = [f"member{number}@ministry.example" for number in range(3)]
+    add_accounts(world.telegram)
+    await register_organisers(world)
+    for number, email in enumerate(members):
+        await list_by_email(world, "Анна Орлова", email, organisation=f"Завод № {number}")
+        await (await site.new_client().logs_in(email)).presses(ru("consent-agree"))
+    site.mail.emails.clear()
+    for _ in range(60):
+        world.clock.tick(minutes=10)
+        for email in members:
+            await request_login_email(site.new_client(), email)
+    # The network's burst, one more in each of ten hours, and two for each address.
+    assert sum(map(len, site.mail.emails.values())) <= 25 + 10 + 2 * len(members)
+
+
+async def test_member_signs_in_often_from_a_network_that_has_used_up_its_limit(
+    world: World, site: WebSite
+) -> None:
+    await (await site.new_client().logs_in(VERA)).presses(ru("consent-agree"))
+    for number in range(25):
+        await request_login_email(site.new_client(), f"{number}@ministry.example")
+    for _ in range(5):
+        world.clock.tick(minutes=2)
+        assert "Подать заявку" in (await site.new_client().logs_in(VERA)).text
 
 
 async def test_next_parameter_cannot_inject_text_into_the_email(site: WebSite) -> None:
