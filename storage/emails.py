@@ -96,6 +96,10 @@ class EmailRepository(Repository):
         refusals = self._sql.list_of("list_refused_addresses", RefusedAddress, since=since)
         return list({refusal.listing_id: refusal for refusal in refusals}.values())
 
+    def is_broadcast_waiting(self, now: datetime) -> bool:
+        """Return whether a broadcast is due to a listed person whose address takes emails."""
+        return self._sql.value("is_emailed_broadcast_waiting", now=now) is not None
+
     def find_by_message_id(self, message_id: str) -> OutboxEmail | None:
         """Return our email with this Message-ID local part; None if unknown or forged."""
         match = _MESSAGE_ID_PATTERN.fullmatch(message_id)

@@ -4,6 +4,9 @@ Addresses that nobody listed get at most a tenth of it. The queue leaves that te
 strangers delay nobody, and another tenth, so that a code need not wait for a broadcast. At 50 in 15
 minutes, the queue thus gets 40, in portions of five.
 
+A pace per minute, such as the default, may hide a lower limit over a longer period, in which no
+tenth is free. Unlisted addresses then wait for a broadcast, until the provider has kept up with it.
+
 Emails are counted in the database, because a provider does not forget them when the bot restarts.
 """
 
@@ -22,6 +25,8 @@ QUEUE_PORTIONS = 8
 """The queue's allowance goes in portions, so that a ballot can overtake the rest of a broadcast."""
 MAX_PORTION_INTERVAL = timedelta(minutes=2)
 """Without it, a limit of 500 a day would make the second portion wait for three hours."""
+MIN_TRUSTED_PERIOD = timedelta(minutes=15)
+"""Hosting mailboxes allow as few as 50 emails in this time, whatever they allow in a minute."""
 
 _EVENT = "email"
 _LISTED = "listed"
@@ -52,6 +57,8 @@ def is_queue_at_full_pace(context: Context) -> bool:
 def has_room_for_unlisted(context: Context) -> bool:
     """Return whether the share of the addresses that nobody listed allows another email now."""
     pace = context.app.mail_pace
+    if _could_delay_broadcast(context):
+        return False
     # A tenth of five a minute is one in two minutes.
     share = Pace(_share(pace), pace.period * max(SHARES / pace.count, 1))
     return all(_count_left(context, limit, _UNLISTED) for limit in (share, UNLISTED_DAILY_LIMIT))
@@ -78,6 +85,21 @@ def refund(context: Context, to: Address, *, is_refused_for_good: bool) -> None:
         context.store.rate_limits.delete_latest(_EVENT, _LISTED)
     elif not is_refused_for_good:
         context.store.rate_limits.delete_latest(_EVENT, _UNLISTED)
+
+
+def _could_delay_broadcast(context: Context) -> bool:
+    """Return whether a broadcast is going out, and the provider may allow less than the pace.
+
+    The doubt ends once it has taken half of what the queue may send in MIN_TRUSTED_PERIOD. That
+    takes about eight minutes, so an applicant's code does not expire behind a long broadcast.
+    """
+    allowance = _queue_allowance(context.app.mail_pace)
+    if allowance.period >= MIN_TRUSTED_PERIOD:
+        return False
+    half_count = int(allowance.count * (MIN_TRUSTED_PERIOD / allowance.period) / 2)
+    if not _count_left(context, Pace(half_count, MIN_TRUSTED_PERIOD), _LISTED):
+        return False
+    return context.store.emails.is_broadcast_waiting(context.now)
 
 
 def _share(pace: Pace) -> int:

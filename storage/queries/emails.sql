@@ -38,6 +38,19 @@ WHERE d.reason IN ('mailbox full', 'deferred', 'doubtful', 'refused', 'unconfirm
     )
 ORDER BY a.id;
 
+-- name: is_emailed_broadcast_waiting$
+-- Return a row if a broadcast is due to a listed person with an open address that has not put off an email.
+SELECT 1 FROM outbox d
+WHERE d.state = 'ready' AND d.priority = 1 AND d.not_before <= :now AND d.is_chat_only = 0
+    AND EXISTS (SELECT 1 FROM listings l WHERE l.person_id = d.person_id)
+    AND EXISTS (SELECT 1 FROM identities i WHERE i.person_id = d.person_id AND i.channel = 'email' AND i.unreachable_since IS NULL)
+    AND NOT EXISTS (
+        SELECT 1 FROM outbox refused
+        WHERE refused.person_id = d.person_id AND refused.finished_at IS NULL
+            AND refused.reason IN ('mailbox full', 'deferred', 'doubtful', 'refused', 'unconfirmed', 'bounced')
+    )
+LIMIT 1;
+
 -- name: find_first_email_about^
 -- Find the first earlier email to the person about the same record.
 SELECT d.id, d.person_id, d.body, d.subject_type, d.subject_id, p.ref, p.language

@@ -27,7 +27,7 @@ from bot.framework.records.models import Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context
 from bot.framework.screen import Screen, Text
-from bot.lib.address import EMAIL, TELEGRAM
+from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.refusal import Refusal
 from bot.lib.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.runtime.delivery import timing
@@ -234,13 +234,18 @@ class OutboxWorker(SleepingWorker):
     def _find_end_of_pause(self, store: Store, now: datetime) -> datetime | None:
         """Return until when an outage keeps the queue waiting; None if it may send.
 
-        A code gets the first attempt after a pause, since the server may take only a few emails.
+        A listed person's code gets the first attempt after a pause, since the server may take only
+        a few emails.
         """
         pause = self._outages.find_pause(self._channel.name)
         if pause is None:
             return None
+        if now < pause.retry_at:
+            return pause.retry_at
         code = store.account_messages.find_next(self._channel.name, now)
-        if now < pause.retry_at or (code and code.not_before <= now):
+        if code is None or code.not_before > now:
+            return None
+        if store.people.was_ever_listed(Address(self._channel.name, code.address)):
             return pause.retry_at
         return None
 

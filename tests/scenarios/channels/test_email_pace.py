@@ -174,6 +174,15 @@ async def test_notice_to_an_applicant_waits_for_the_strangers_share(world: Email
     assert len(world.mail.emails_to(ANNA_EMAIL)) == 1
 
 
+@pytest.mark.parametrize("world", ["3/min"], indirect=True)
+async def test_applicants_code_does_not_expire_behind_a_long_broadcast(world: EmailWorld) -> None:
+    await send_announcement(world, NEWS)
+    await ask_for_code(world, "applicant@example.org")
+    await pass_minutes(world, 10)
+    assert world.mail.emails_to("applicant@example.org")
+    assert len(readers_of(world, NEWS)) < len(MEMBERS)
+
+
 async def test_strangers_pay_for_addresses_that_do_not_exist(world: EmailWorld) -> None:
     dead = ["a@example.org", "b@example.org"]
     world.mail.rejected_recipients = dict.fromkeys(dead, NO_SUCH_USER)

@@ -230,16 +230,14 @@ async def test_sixty_members_get_each_email_once_from_an_ordinary_provider(
         assert "email-down" not in by_code(list_problems(world.app))
 
 
-async def time_announcement(folder: Path, pace: str, *, is_troubled: bool) -> list[datetime]:
-    """Return when the first, second and each later member got an announcement.
-
-    The provider's limit is the pace. Under a lower one, any email to a stranger would take the
-    place of a member's.
-    """
+async def time_announcement(
+    folder: Path, pace: str, provider_limit: str, *, is_troubled: bool
+) -> list[datetime]:
+    """Return when the first, second and each later member got an announcement."""
     folder.mkdir()
     addresses = DEAD + MEMBERS if is_troubled else MEMBERS
     async with open_cluster(folder, addresses, pace) as world:
-        limit = parse_pace(pace)
+        limit = parse_pace(provider_limit)
         world.mail.limits = [Limit(limit.count, limit.period, smtp_server.TOO_FAST)]
         refusals = cycle([smtp_server.NO_SUCH_USER, "450 4.1.2 Domain not found"])
         world.mail.rejected_recipients = dict(zip(DEAD, refusals, strict=False))
@@ -254,11 +252,13 @@ async def time_announcement(folder: Path, pace: str, *, is_troubled: bool) -> li
         return [at for (to, _), at in arrivals if to in MEMBERS]
 
 
-@pytest.mark.parametrize("pace", ["60/min", "50/15min"])
+@pytest.mark.parametrize(
+    ("pace", "limit"), [("60/min", "60/min"), ("50/15min", "50/15min"), ("60/min", "50/15min")]
+)
 async def test_dead_addresses_and_a_stranger_delay_nobody_by_more_than_a_minute(
-    tmp_path: Path, pace: str
+    tmp_path: Path, pace: str, limit: str
 ) -> None:
-    usual = await time_announcement(tmp_path / "usual", pace, is_troubled=False)
-    troubled = await time_announcement(tmp_path / "troubled", pace, is_troubled=True)
+    usual = await time_announcement(tmp_path / "usual", pace, limit, is_troubled=False)
+    troubled = await time_announcement(tmp_path / "troubled", pace, limit, is_troubled=True)
     delays = [(late - early).total_seconds() for early, late in zip(usual, troubled, strict=True)]
     assert max(delays) <= 60, delays
