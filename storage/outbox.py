@@ -157,7 +157,7 @@ class OutboxBacklog:
     due_count: int = 0
     """How many are due, including those that wait for a retry."""
     first_due_at: datetime | None = None
-    """The earliest time at which one was or will be due."""
+    """The earliest time at which one was or will be due, unless its recipient refuses emails."""
     next_due_at: datetime | None = None
     """When the next one becomes due."""
 

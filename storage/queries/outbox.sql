@@ -198,9 +198,13 @@ SELECT min(at) FROM (
 
 -- name: measure_outbox_backlog^
 -- Summarise the unsent messages that are not held. A retry does not change due_at; quiet hours do.
+-- first_due_at leaves out the people whose mailbox has put off an email: that is a task for staff, and no fault of ours.
 -- Full scan: partial index of unsent messages.
 SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
-       min(due_at) AS first_due_at,
+       min(CASE WHEN person_id NOT IN (
+           SELECT person_id FROM outbox
+           WHERE reason IN ('mailbox full', 'deferred', 'doubtful', 'refused', 'unconfirmed', 'bounced') AND finished_at IS NULL
+       ) THEN due_at END) AS first_due_at,
        min(CASE WHEN due_at > :now THEN due_at END) AS next_due_at
 FROM outbox WHERE state IN ('ready', 'sending') AND priority <> 2;
 

@@ -15,8 +15,10 @@ from pydantic import SecretStr
 
 from bot.app.server.alerts import ProblemAlerts
 from bot.app.server.health import list_problems
+from bot.framework.request import Context
 from bot.lib.address import email_address, telegram_address
 from bot.lib.pace import parse_pace
+from bot.runtime.workers.monitor import find_current_problems
 from storage.sql import from_micros
 from tests.support import smtp_server
 from tests.support.labels import has_text, ru
@@ -126,6 +128,20 @@ async def test_an_expired_code_and_a_closed_ballot_are_not_sent_afterwards(
     assert await world.rows(
         "SELECT DISTINCT kind FROM outbox WHERE state = 'sent' AND channel = 'email'"
     ) == [("absentee result",)]
+
+
+async def test_a_full_mailbox_is_no_problem_for_the_operator(world: EmailWorld) -> None:
+    world.mail.rejected_recipients[ANNA] = "452 4.2.2 The account is over quota"
+    for text in (NEWS, "Выставка закрылась"):
+        await send_announcement(world, text)
+        await pass_time(world, 4, minutes=10)
+    problems = await world.app.database.read(
+        lambda store: find_current_problems(Context(world.clock.now(), store, world.app.context))
+    )
+    assert "messages-late" not in by_code(problems)
+
+    await ask_for_code(world, "applicant@example.org")
+    assert world.mail.emails_to("applicant@example.org")
 
 
 @pytest.mark.parametrize("is_code", [False, True])
