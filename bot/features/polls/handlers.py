@@ -133,6 +133,7 @@ POLL = RecordType[Poll](
         audience=services.audience,
         notice=views.notice,
         becomes_card=_becomes_card,
+        is_notice_obsolete=services.is_closed,
         useful_until=lambda poll: poll.closes_at,
     ),
     responding=Responding(

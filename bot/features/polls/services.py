@@ -45,6 +45,11 @@ def audience(context: Context, poll: Poll) -> Audience:
     return Audience(context.store.polls.list_asked_ids(poll.id))
 
 
+def is_closed(context: Context, poll_id: int) -> bool:
+    poll = context.store.polls.find(poll_id)
+    return poll is None or not poll.is_open(context.now)
+
+
 def is_answered(context: Context, poll: Poll) -> bool:
     return rules.count_answered(context.store.polls.list_answers(poll.id)) > 0
 
@@ -113,6 +118,8 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
         context.store.jobs.schedule(CLOSING_JOB, str(poll.id), poll.closes_at, is_automatic=True)
     else:
         responses.stop_asking(context, poll)
+    if is_open and not old.is_open(context.now):
+        copies.resend_expired_notices(context, poll)
     if poll != old:
         copies.schedule_posts(context, poll)
 

@@ -135,6 +135,16 @@ def send_notice_to_newcomers(
     return informed_ids
 
 
+def resend_expired_notices(context: Context, record: Record) -> None:
+    """Queue the notice again for those whose copy became obsolete before it was sent."""
+    notices = list_notices(context, record)
+    missed_ids = {copy.person_id for copy in notices}
+    missed_ids -= {copy.person_id for copy in notices if copy.state != "expired"}
+    if missed_ids:
+        other_ids = list_addressees(context, record).keys() - missed_ids
+        send_notice(context, record, except_ids=other_ids)
+
+
 def catch_up(context: Context, record: Record) -> datetime | None:
     """Recall a notice from those who have left its audience, and send it to those who have joined.
 

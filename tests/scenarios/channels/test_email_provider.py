@@ -28,6 +28,7 @@ from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import EmailWorld, email_text, open_email_world
 from tests.support.steps.people import list_by_email, register_organisers
+from tests.support.steps.polls import edit_poll, send_poll
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import WebSite, find_emailed_code
 from tests.support.world import World
@@ -128,6 +129,28 @@ async def test_an_expired_code_and_a_closed_ballot_are_not_sent_afterwards(
     assert await world.rows(
         "SELECT DISTINCT kind FROM outbox WHERE state = 'sent' AND channel = 'email'"
     ) == [("absentee result",)]
+
+
+async def test_an_invitation_to_a_closed_poll_is_sent_only_if_the_poll_is_reopened(
+    world: EmailWorld,
+) -> None:
+    world.mail.recipient_response = smtp_server.POSTFIX_FOREIGN_SENDER
+    await send_poll(world)
+    await world.presses(ORGANISER, ru("poll-close"))
+    world.mail.recipient_response = ""
+    await pass_time(world, 3, minutes=3)
+    assert (
+        await world.rows(
+            "SELECT kind FROM outbox WHERE state = 'sent' AND channel = 'email' AND kind = 'notice'"
+        )
+        == []
+    )
+
+    world.mail.received.clear()
+    await edit_poll(world, ru("label-poll_until"), "20 марта")
+    await pass_time(world, 3, minutes=3)
+    assert len(world.mail.received) == 3
+    assert readers_of(world, "В парке") == [ANNA, BORIS, VERA]
 
 
 async def test_a_full_mailbox_is_no_problem_for_the_operator(world: EmailWorld) -> None:
