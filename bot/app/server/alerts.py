@@ -250,9 +250,12 @@ class ProblemAlerts(Worker):
         incident = self._incidents[code]
         alerted = self._list_alerted_contacts(incident)
         key = f"{code} {incident.since.isoformat()} {state}"
+        # By email, "Emails are not being sent" would arrive only when it is no longer true.
+        needs_chat = state == "open" and incident.effect == "email-down"
 
         def queue(store: Store) -> None:
-            status.notify_staff(Context(self._now(), store, app.context), notice, key, alerted)
+            context = Context(self._now(), store, app.context)
+            status.notify_staff(context, notice, key, alerted, needs_chat=needs_chat)
 
         try:
             await app.database.transaction(queue)

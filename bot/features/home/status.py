@@ -9,7 +9,9 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from bot.features.home import callbacks, failed_jobs
+from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import back_to_settings_button
+from bot.framework.feature import PRIORITY_AT_RISK, Feature, Task
 from bot.framework.messages import ERROR_NOTICE
 from bot.framework.permissions import Permission
 from bot.framework.problems import Problem
@@ -30,7 +32,7 @@ from bot.framework.screen import (
     Text,
     screen,
 )
-from bot.lib.address import Address
+from bot.lib.address import TELEGRAM, Address
 from bot.lib.refusal import Refusal
 from bot.lib.version import VERSION
 
@@ -149,9 +151,17 @@ def recovery_notice(code: str, since: datetime) -> Screen:
 
 
 def notify_staff(
-    context: Context, notice: Screen, key: str, notified_addresses: Collection[Address]
+    context: Context,
+    notice: Screen,
+    key: str,
+    notified_addresses: Collection[Address],
+    *,
+    needs_chat: bool,
 ) -> None:
-    """Queue a notice once per `key` for the organisers, except those who have it already."""
+    """Queue a notice once per `key` for the organisers, except those who have it already.
+
+    With `needs_chat`, those whom Telegram cannot reach are left out too.
+    """
     notified_ids = set()
     for address in notified_addresses:
         person = context.store.people.find_by_address(address)
@@ -159,7 +169,27 @@ def notify_staff(
             notified_ids.add(person.id)
     organisers = context.store.organisers.list_all()
     recipients = [organiser for organiser in organisers if organiser.person_id not in notified_ids]
+    if needs_chat:
+        is_reachable = context.store.people.is_reachable
+        recipients = [each for each in recipients if is_reachable(each.person_id, [TELEGRAM])]
     context.notify_all(recipients, notice, kind=ERROR_NOTICE, key=key)
 
 
-FEATURE = routes.feature()
+@staff_only
+def list_outage_tasks(request: Request) -> list[Task]:
+    """Return a task while email is down, since an organiser with only email gets no notice."""
+    if not request.app.availability.is_email_down():
+        return []
+    task = Task(
+        None,
+        _effect("email-down"),
+        Button(Text("status"), callbacks.ShowStatus()),
+        priority=PRIORITY_AT_RISK,
+        detail=Text.of("status-advice", code="email-down"),
+        icon=Icon.ALERT,
+        is_optional=True,  # an emailed weekly note would arrive only after the outage
+    )
+    return [task]
+
+
+FEATURE = routes.feature(hooks=Feature(tasks=(list_outage_tasks,)))

@@ -26,7 +26,7 @@ from tests.support.problems import by_code
 from tests.support.smtp_server import Limit
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
-from tests.support.steps.emails import EmailWorld, email_text, open_email_world
+from tests.support.steps.emails import EmailWorld, email_text, link_email, open_email_world
 from tests.support.steps.people import list_by_email, register_organisers
 from tests.support.steps.polls import edit_poll, send_poll
 from tests.support.users import ORGANISER, SECOND_ORGANISER
@@ -93,6 +93,29 @@ async def test_a_daily_limit_is_told_and_loses_nothing(world: EmailWorld) -> Non
     world.mail.limits.clear()
     await pass_time(restarted, 3, hours=1)
     assert readers_of(world, NEWS) == [ANNA, BORIS, VERA]
+
+
+async def test_an_organiser_with_only_email_sees_an_outage_and_gets_no_stale_notice(
+    world: EmailWorld,
+) -> None:
+    olga = "olga@example.org"
+    await link_email(world, SECOND_ORGANISER, olga)
+    problems = partial(list_problems, world.app)
+    world.app.context.availability.list_problems = problems
+    alerts = ProblemAlerts(world.settings, problems, lambda: world.app, now=world.clock.now)
+    browser = await WebSite(world).new_client().logs_in(olga)
+    world.mail.recipient_response = smtp_server.POSTFIX_FOREIGN_SENDER
+    await send_announcement(world, NEWS)
+    for _ in range(3):
+        await alerts.check()
+        await pass_time(world, 1, minutes=10)
+    outage = "Письма не отправляются"
+    assert outage in await browser.opens("/")
+
+    world.mail.recipient_response = ""
+    await pass_time(world, 3, minutes=3)
+    assert outage not in await browser.opens("/")
+    assert readers_of(world, outage) == []
 
 
 async def test_a_busy_server_gets_few_connections_and_then_the_code_first(
