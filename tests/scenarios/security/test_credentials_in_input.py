@@ -349,7 +349,7 @@ async def test_guess_in_a_sentence_costs_an_attempt(cluster: EmailWorld) -> None
     assert ru("code-wrong", left=2) in await cluster.says(ANNA, "00000002")
 
 
-async def test_listing_an_address_does_not_lift_the_limit_of_a_network(
+async def test_neither_listing_nor_proving_an_address_lifts_the_limit_of_a_network(
     cluster: EmailWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(login, "EMAILS_PER_NETWORK", 1)
@@ -363,4 +363,4 @@ async def test_listing_an_address_does_not_lift_the_limit_of_a_network(
             await site.new_client().asks_for_code(email)
         cluster.clock.tick(minutes=10)
     assert len(cluster.mail.emails_to("kim@example.org")) == to_listed + 1 + 2
-    assert len(cluster.mail.emails_to(ANNA_EMAIL)) == to_proved + 5
+    assert len(cluster.mail.emails_to(ANNA_EMAIL)) == to_proved + 2
