@@ -100,7 +100,7 @@ async def test_somebody_listed_during_a_ballot_gets_it_only_with_the_welcome(clu
 
     await press(cluster, ORGANISER, WelcomeEverybody())
 
-    welcome, notice = map(email_text, cluster.mail.emails_to("kim@example.org"))
+    notice, welcome = map(email_text, cluster.mail.emails_to("kim@example.org"))  # ballots go first
     assert "приветствует вас" in welcome
     assert absentee.QUESTION in notice
 
