@@ -266,9 +266,9 @@ def run_until_signal(function: str, signal_name: str, *argv: str) -> int:
     """Run a command that receives the signal when it reaches the function."""
     original = pkgutil.resolve_name(function)
 
-    def interrupt(*arguments: object) -> object:
+    def interrupt(*arguments: object, **options: object) -> object:
         signal.raise_signal(signal.Signals[signal_name])
-        return original(*arguments)  # asyncio acts on SIGINT only at the next `await`
+        return original(*arguments, **options)  # asyncio acts on SIGINT only at the next `await`
 
     signal.signal(signal.SIGINT, signal.default_int_handler)  # a background job ignores it
     with pytest.MonkeyPatch.context() as patch:
