@@ -31,7 +31,7 @@ from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, by_channel, joined, lines
 from bot.lib.parsing.choices import ChoiceKeys, read_choice, read_date_poll
-from bot.lib.parsing.date_checks import complete_lines
+from bot.lib.parsing.date_checks import read_lines_checked
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
 from bot.lib.parsing.sentences import Reading, list_unused
@@ -163,8 +163,8 @@ def _parse_dates(text: str, context: ParseContext) -> str:
     current = context.answers.get(DATES, "").splitlines()
     typed = _split_titles(DATES, text, context)
     titles = [line for line in typed if line in current]
-    for line in complete_lines([line for line in typed if line not in current]):
-        titles += _parse_line_of_dates(line, context.now)
+    new_lines = [line for line in typed if line not in current]
+    titles += read_lines_checked(new_lines, _parse_line_of_dates, context.now)
     return _join_titles(rules.sort_dates(titles))
 
 

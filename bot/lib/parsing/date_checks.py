@@ -7,7 +7,7 @@ months that she names, the words that put an hour in doubt, and the day on which
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
 from typing import cast
@@ -213,10 +213,16 @@ def _to_zone_info(name: str) -> ZoneInfo:
     return ZoneInfo(f"Etc/GMT{-int(name.removeprefix('utc')):+}")  # these have the opposite sign
 
 
-def complete_lines(lines: Sequence[str]) -> list[str]:
-    """Give each line of a list of dates the zone and the month that another line names.
+def read_lines_checked(
+    lines: Sequence[str], read_line: Callable[[str, datetime], list[str]], now: datetime
+) -> list[str]:
+    """Read an answer that lists dates, with the same checks as a whole message gets.
 
-    A line that only names the zone is left out.
+    Each line gets the zone and the month that another line names. A line that only names the zone
+    is left out.
+
+    Args:
+        read_line: Returns the dates of one line, written out as "09.03.2027 10:00".
 
     Raises:
         Refusal: If an hour, its zone or the month of a day is unclear.
@@ -225,10 +231,14 @@ def complete_lines(lines: Sequence[str]) -> list[str]:
     if message.hour_doubt:
         raise Refusal("date-shape", typed=message.hour_doubt)
     completed = [message.complete(line) for line in lines if not message.is_zone_note(line)]
+    dates = []
     for line in completed:
         if "number" in tokenise(line) and any(each.month for each in message.dates):
             raise Refusal("date-shape", typed=line)
-    return completed
+        dates += read_line(line, now)
+    if doubt := message.find_doubt("\n".join(dates), now):
+        raise Refusal("date-shape", typed=doubt)
+    return dates
 
 
 # A text that was written earlier

@@ -286,3 +286,21 @@ def test_a_deadline_in_hours_is_not_hidden_by_the_default(deadline: str):
     text = f"Когда удобно: 9 или 10 марта? {deadline}"
     reading = read_checked(NO_REQUEST, form, text, ParseContext(answers, NOW), NOW)
     assert list(reading.doubts.values()) == [deadline]
+
+
+@pytest.mark.parametrize("job", ["poll", "meeting", "vote"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "26-го или 2 марта",
+        "26 или 2 марта в 10",
+        "March 26 or 2",
+        "среда 9 марта или 11 марта",
+        "9 или 10 марта в 10 7",
+        "9 or 10 March 10am. Times are in PST",
+    ],
+)
+def test_what_is_doubted_in_a_message_is_not_taken_as_an_answer(job: str, text: str):
+    form, answers, key = JOBS[job]
+    with pytest.raises(Refusal):
+        parse_answers(form.questions_by_key[key], text, ParseContext(answers, NOW))
