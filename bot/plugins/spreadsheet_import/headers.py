@@ -154,6 +154,10 @@ def is_built_in_heading(cell: str) -> bool:
     return any(not match.is_inexact for match in _list_matches(cell))
 
 
+def is_name_heading(cell: str) -> bool:
+    return _best_key(cell) in NAME_COLUMNS
+
+
 def is_status_heading(cell: str) -> bool:
     return bool(_STATUS_HEADING.fullmatch(normalise_heading(cell[:_SAMPLE_CHARS])))
 

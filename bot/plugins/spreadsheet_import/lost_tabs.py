@@ -2,11 +2,13 @@
 
 Its rows look like «1 АО «Альфа» Производство имплантатов www.alfa.example». A closing quote or
 "Ltd" shows where a name ends. A row in which nothing shows that is left out, with a note.
+If the table has a column of statuses, such a row stops the import: its status decides a vote.
 """
 
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 from itertools import filterfalse, pairwise
 
@@ -16,8 +18,13 @@ from bot.lib.parsing.organisation_lines import PIECE, is_surely_person, mark_row
 from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, excerpt
-from bot.plugins.spreadsheet_import.headers import is_built_in_heading, is_status_heading
+from bot.plugins.spreadsheet_import.headers import (
+    is_built_in_heading,
+    is_name_heading,
+    is_status_heading,
+)
 from bot.plugins.spreadsheet_import.models import Entry, Note, NoteKind
+from bot.plugins.spreadsheet_import.pasted import TITLE
 
 _GAP_AFTER_NAME = re.compile(
     rf"(?<=\S\S){AFTER_WHOLE_NAME}(?<!^LLC)(?<!\. LLC) (?=\w){OUTSIDE_QUOTES}"
@@ -32,6 +39,21 @@ _LINK = re.compile(LINK)
 _MIN_HEADINGS = 3
 """Two such words may be a name: «Компания Контакт»."""
 _MAX_HEADINGS = 40
+_MAX_TITLE_LINES = 5
+
+
+def split_title(text: str) -> tuple[str, str]:
+    """Split off the lines such as "List of members" that stand above a header with statuses."""
+    title = ""
+    rest = text
+    for line in text.split("\n")[:_MAX_TITLE_LINES]:
+        if find_status_heading(rest):
+            return title, rest
+        if line.strip() and not TITLE.search(line):
+            break
+        title += f"{line}\n"
+        rest = text[len(title) :]
+    return "", text
 
 
 def restore_separators(text: str) -> tuple[str, str]:
@@ -74,11 +96,37 @@ def find_status_heading(text: str) -> str:
     words = line.split()[:_MAX_HEADINGS]
     if not PIECE.fullmatch(line) or line.endswith(":") or looks_like_organisation(line):
         return ""
-    may_be_name = len(words) < _MIN_HEADINGS and not _GAP_AFTER_NAME.search(body)
-    if may_be_name or not any(map(is_built_in_heading, words[:2])):
+    if not any(map(is_built_in_heading, words[:_MIN_HEADINGS])):
         return ""
     headings = [*map(" ".join, pairwise(words[1:])), *words[1:]]
+    if not is_name_heading(words[0]) and any(map(is_name_heading, words)):  # "Status Company"
+        headings += [" ".join(words[:2]), words[0]]
+    elif len(words) < _MIN_HEADINGS and all(map(_is_only_name, body.splitlines())):
+        return ""  # «Компания Статус» is a name like those below it
     return next(filter(is_status_heading, headings), "")
+
+
+def _is_only_name(line: str) -> bool:
+    return bool(_WHOLE_NAME.search(line)) and not _GAP_AFTER_NAME.search(line)
+
+
+def are_statuses_certain(text: str, heading: str, entries: Sequence[Entry]) -> bool:
+    """Return whether no row can have its status inside a name or a job title.
+
+    Nothing shows where a name begins, so the column of names must come before that of statuses.
+    """
+    earlier_words = text.partition(heading)[0].split()
+    if not any(map(is_name_heading, earlier_words)):
+        return False
+    for entry in entries:
+        name = entry.values.get("full_name") or entry.values.get("short_name", "")
+        if not _has_clear_end(name) or any(note.key is NoteKind.RUN_ON for note in entry.notes):
+            return False
+        has_status = "status" in entry.values or entry.status_words
+        has_person = entry.values.keys() & {"name", "position"} or detect_legal_form(name) == "ip"
+        if has_person and not has_status:
+            return False
+    return True
 
 
 def check_names(entry: Entry, run_on_text: str) -> Entry:

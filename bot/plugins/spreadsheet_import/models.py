@@ -25,6 +25,8 @@ class Fault(StrEnum):
     EMPTY = "empty"
     NO_NAMES = "no_names"
     """No column has the names of organisations."""
+    RUN_ON = "run_on"
+    """A pasted table has lost its tabs, and its statuses cannot be told from the other cells."""
     LOST = "lost"
     """The file could not be downloaded."""
 

@@ -250,15 +250,19 @@ def parse_pasted(
     text = pasted.join_messages(messages)
     if rows := pasted.split_table(text):
         return parse_sheets({"": rows}, layout, parser, own_columns=own_columns)
+    title, text = lost_tabs.split_title(text)
     table, run_on_text = lost_tabs.restore_separators(text)
     heading = lost_tabs.find_status_heading(text)
-    text = table or "\n".join(map(split_enumeration, text.splitlines()))
-    rows = pasted.split_lines(text)
+    lines = title + (table or "\n".join(map(split_enumeration, text.splitlines())))
+    rows = pasted.split_lines(lines)
     sheets = {"": rows} if rows else {}
     parsed = parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
-    entries = _mark_lines(parsed.entries, text.splitlines())
-    checked = [lost_tabs.check_names(each, run_on_text) for each in entries]
-    return replace(parsed, entries=pasted_statuses.with_statuses(checked, heading, parser))
+    marked = _mark_lines(parsed.entries, lines.splitlines())
+    checked = [lost_tabs.check_names(each, run_on_text) for each in marked]
+    entries = pasted_statuses.with_statuses(checked, heading, parser)
+    if heading and not lost_tabs.are_statuses_certain(text, heading, entries):
+        return ParsedList(fault=Fault.RUN_ON)
+    return replace(parsed, entries=entries)
 
 
 def _mark_lines(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:

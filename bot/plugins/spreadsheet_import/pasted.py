@@ -54,7 +54,7 @@ _DITTO = re.compile(
     rf" *(?:\d{{1,4}}[.)] *)?({DITTO_MARKS}|(?i:{DITTO_WORDS})(?=\.? ?[,;:|\t—–]| - ))"
 )
 """The start of a line whose organisation is the one above."""
-_TITLE = re.compile(rf"^(?:{LIST_TITLE_WORDS})\b|:$", re.IGNORECASE)
+TITLE = re.compile(rf"^(?:{LIST_TITLE_WORDS})\b|:$", re.IGNORECASE)
 _POSITION = re.compile(rf"[a-z{CYRILLIC_BASIC_LOWER}]{{3}}|C[A-Z]O$")
 """The start of what may be a job title after a name: a word in lower case, or "CEO", "CTO"."""
 MISTYPED_CONTACT = re.compile(
@@ -125,7 +125,7 @@ def split_lines(text: str) -> list[Row]:
     for (number, raw_line), (_, next_line) in pairwise([*lines, (0, "")]):
         line = LIST_MARKER.sub("", raw_line).strip().rstrip(",;")
         status = ""
-        if not _TITLE.search(line):
+        if not TITLE.search(line):
             line, status = split_status(line)
         line = unbracket_people(line)
         parts = list(split_line(line))
@@ -166,7 +166,7 @@ def _to_cells(row: dict[str, str]) -> tuple[str, ...]:
 
 
 def _is_title(line: str, parts: Sequence[Part]) -> bool:
-    return bool(_TITLE.search(line)) or has_known_headings([text for _, text in parts])
+    return bool(TITLE.search(line)) or has_known_headings([text for _, text in parts])
 
 
 def _with_organisation(line: str, parts: list[Part], *, expects_person: bool) -> list[Part]:

@@ -91,6 +91,7 @@ _FAULT_TEXT_KEYS: dict[str, tuple[str, str]] = {
     UnreadableReason.TOO_LARGE: ("import-unreadable-too_large", "import-unreadable-too_large-body"),
     Fault.EMPTY: ("import-unreadable-empty", "import-unreadable-empty-body"),
     Fault.NO_NAMES: ("import-unreadable-no_names", "import-unreadable-no_names-body"),
+    Fault.RUN_ON: ("import-unreadable-run_on", "import-unreadable-run_on-body"),
     Fault.LOST: ("import-unreadable-lost", "import-unreadable-lost-body"),
 }
 """What is wrong with a list, and what to do about it."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.plugins.spreadsheet_import.models import NoteKind
+from bot.plugins.spreadsheet_import.models import Fault, NoteKind
 from tests.plugins.spreadsheet_import.unit.test_spreadsheet_parser import paste
 
 
@@ -64,3 +64,24 @@ def test_the_advice_about_cells_that_run_together_works() -> None:
 def test_another_cell_is_not_taken_for_a_person(cells: str, person: str | None) -> None:
     entry = paste(f"1 АО «Альфа» {cells}\n2 ООО «Бета»").entries[0]
     assert (entry.values["short_name"], entry.values.get("name")) == ("АО «Альфа»", person)
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "Название\tСтатус\nООО Ромашка\tИсключен\nЗавод Прибор\tкандидат\nАО Заря\t",
+        "Список участников\n\nНазвание\tСтатус\nООО Ромашка\tИсключен",
+        "Company\tStatus\nAcme Trading\tExpelled\nBeta Ltd\tMember",
+        "№\tСтатус\tОрганизация\n1\tисключен\tООО «Бриз»\n2\t\tООО «Гамма»",
+        "Статус\tОрганизация\nисключен\tООО «Бриз»",
+        "Право голоса\tОрганизация\nнет\tООО «Бриз»",
+        "№ п/п\tНаименование организации\tСтатус\n1\tЗавод Прибор\tкандидат",
+        "Название\tСтатус\tТелефон\tПочта\nЗавод Прибор\tкандидат\t\ta@example.org",
+        "Название\tРуководитель\tСтатус\nАО «Юг»\tКим Олег Ильич, директор\tна паузе",
+        "Название\tСтатус\nИП Ким Олег\tИсключен",
+    ],
+)
+def test_statuses_that_have_run_into_other_cells_stop_the_import(table: str) -> None:
+    assert paste(table).entries
+    in_chat = paste(table.replace("\t", " "))
+    assert (in_chat.fault, list(in_chat.entries)) == (Fault.RUN_ON, [])

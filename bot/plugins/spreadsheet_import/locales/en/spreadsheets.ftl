@@ -33,6 +33,8 @@ import-unreadable-empty = There are no organisations in the list
 import-unreadable-empty-body = Enter them and send the list again.
 import-unreadable-no_names = No column with the names of organisations was found
 import-unreadable-no_names-body = Point it out, or send another list.
+import-unreadable-run_on = The chat has lost the table’s columns
+import-unreadable-run_on-body = The statuses have run into the other cells, so it is not clear who votes. Send the table as a file, or copy it from the original and paste it on the website.
 import-unreadable-lost = The file did not arrive
 import-unreadable-lost-body = Please send it again.
 

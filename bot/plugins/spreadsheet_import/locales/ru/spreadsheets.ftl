@@ -33,6 +33,8 @@ import-unreadable-empty = В списке нет ни одной организ�
 import-unreadable-empty-body = Впишите их и пришлите список ещё раз.
 import-unreadable-no_names = Не найден столбец с названиями организаций
 import-unreadable-no_names-body = Укажите его сами или пришлите другой список.
+import-unreadable-run_on = В чате столбцы таблицы слились
+import-unreadable-run_on-body = Статусы не отделить от других ячеек, поэтому непонятно, кто голосует. Пришлите таблицу файлом или скопируйте её из исходного документа и вставьте на сайте.
 import-unreadable-lost = Файл не удалось получить
 import-unreadable-lost-body = Пришлите его ещё раз.
 
