@@ -59,20 +59,30 @@ def _item_text(table: RenderedBlock, row: RenderedRow) -> str:
 
 
 def list_keyboard(tables: Sequence[RenderedBlock]) -> list[ButtonRow]:
-    """Return a number for each item that opens, and the actions of the others, as "2. Remove"."""
+    """Return a number for each item that opens, and the actions of the others, as "2. Remove".
+
+    If an item has several actions, such as the answers to a question, no two items share a row.
+    """
     rows: list[RenderedRow] = []
     for table in tables:
         rows += filter(has_buttons, table.rows)
     numbers = []
-    actions = []
+    actions_by_item = []
     for row in sorted(rows[:MAX_ITEMS_WITH_BUTTONS], key=attrgetter("number")):
         if link := row.chat_link or row.link:
             numbers.append(RenderedButton(str(row.number), link, is_chosen=bool(row.is_chosen)))
             continue
         prefix = f"{row.number}. " if len(rows) > 1 else ""
+        item_actions = []
         for button in row.buttons:
             label = prefix + button.label
-            actions.append(
+            item_actions.append(
                 RenderedButton(label, button.data, button.url, is_chosen=button.is_chosen)
             )
-    return number_grid(numbers) + fill_rows(actions)
+        actions_by_item.append(item_actions)
+    if all(len(actions) == 1 for actions in actions_by_item):
+        return number_grid(numbers) + fill_rows([actions[0] for actions in actions_by_item])
+    keyboard = number_grid(numbers)
+    for actions in actions_by_item:
+        keyboard += fill_rows(actions)
+    return keyboard

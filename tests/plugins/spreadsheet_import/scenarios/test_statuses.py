@@ -83,3 +83,18 @@ async def test_a_number_that_excel_rounded_is_named_and_makes_no_text(cluster: W
         problem="rounded",
         unit="",
     )
+
+
+async def test_a_table_whose_statuses_ran_into_the_names_is_not_imported(cluster: World) -> None:
+    text = "Название Статус\nООО Ромашка Исключен\nЗавод Прибор кандидат\nАО Заря"
+    await cluster.says(ORGANISER, text)
+    shown = await cluster.presses(ORGANISER, ru("organisation-add-typed"))
+    assert has_text(shown, "import-unreadable-run_on")
+    assert ru("import-confirm") not in cluster.labels(ORGANISER)
+
+
+async def test_the_answers_to_two_questions_never_share_a_row(cluster: World) -> None:
+    await paste_list(cluster, "АО «Луч», исключен\nАО «Обь», выбыл")
+    rows = [row for row in cluster.keyboard(ORGANISER) if row[0][0].isdigit()]
+    numbers = [{label[0] for label in row} for row in rows]
+    assert numbers == [{"1"}, {"1"}, {"2"}, {"2"}]
