@@ -67,8 +67,8 @@ async def test_outdated_notices_are_dropped_after_an_outage(offline_world: World
     await end_outage(offline_world)
     received = texts_since(offline_world, ANNA, before)
     assert meetings.TITLE not in received, "it was yesterday"
-    [notice] = texts(offline_world, ANNA, "Принять устав\nГолосование")
-    assert "Голосование завершено" in notice, "it closed yesterday"
+    [result] = texts(offline_world, ANNA, "Принять устав")
+    assert "нет кворума" in result, "it closed yesterday, so she gets no invitation"
     assert "продлено" not in received
     assert "нет кворума\nПринять устав" in received
     assert f"Проголосуйте до 11 марта, 17:30\n{absentee.QUESTION}" in received
@@ -83,9 +83,8 @@ async def test_outdated_notices_are_dropped_despite_a_restart(offline_world: Wor
     await end_outage(restarted)
     received = texts_since(restarted, VERA, before)
     assert meetings.TITLE not in received
-    [notice] = texts(restarted, VERA, "Принять устав\nГолосование")
-    assert "Голосование завершено" in notice
-    assert "нет кворума\nПринять устав" in received
+    [result] = texts(restarted, VERA, "Принять устав")
+    assert "нет кворума\nПринять устав" in result
     await restarted.app.close()
 
 

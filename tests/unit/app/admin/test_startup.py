@@ -24,7 +24,7 @@ def make_sqlite_error(code: int, message: str) -> sqlite3.OperationalError:
 async def test_full_disk_error_does_not_suggest_a_restore(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def raise_disk_full(_path: Path) -> None:
+    async def raise_disk_full(_path: Path, **_options: object) -> None:
         raise make_sqlite_error(sqlite3.SQLITE_FULL, "database or disk is full")
 
     monkeypatch.setattr(startup, "open_database", raise_disk_full)
