@@ -18,6 +18,7 @@ from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
+from storage.migrations.news_keys import convert_news_keys
 from storage.sql import RawConnection
 
 MIGRATIONS_DIR = Path(__file__).parent / "migrations"
@@ -245,6 +246,7 @@ def _apply(
 ) -> None:
     for version, path in pending:
         before_each(connection, version)
+        convert_news_keys(connection, version)
         if version > LAST_VERSION_WITH_VIEWS:
             drop_views(connection, path.parent)
         for statement in split_statements(path.read_text(encoding="utf-8")):

@@ -26,6 +26,7 @@ from storage.migrate import (
     list_migrations_after,
     record_checksum,
 )
+from storage.migrations.news_keys import convert_news_keys
 from storage.postgresql.adapter import Adapter
 from storage.postgresql.schema import translate
 
@@ -62,6 +63,7 @@ def apply_migrations(
             connection.driver.execute(_PRELUDE_PATH.read_bytes(), prepare=False)
         for version, path in list_migrations_after(stored_version, folder):
             before_each(connection, version)
+            convert_news_keys(connection, version)
             if version > LAST_VERSION_WITH_VIEWS:
                 drop_views(connection, folder)
             connection.driver.execute(_read_script(path).encode(), prepare=False)

@@ -49,22 +49,14 @@ OTHER_CHANGES = "other items"
 REMIND_JOB = "remind of milestones"
 
 
-def _restate(request: Request, card: SentMessage) -> Screen | None:
-    """Return sent news in its own words, with what has changed since and the buttons that apply.
-
-    None leaves the message as it is.
-    """
-    if not sent_news.names_items(card):
-        return None
+def _restate(request: Request, card: SentMessage) -> Screen:
+    """Return sent news in its own words, with what has changed since and the buttons that apply."""
     items = sent_news.load_items(request, card)
     if not items:
         raise Refusal("card-unavailable")
     changed = sent_news.list_changed(request, card, items)
     if card.subject == ROADMAP:
         html = sent_news.keep_words_of_several(request, card, items)
-        if sent_news.is_recall_in_doubt(request, card, items):
-            html = html.partition("\n")[0]  # only the heading stays, above the items as they are
-            changed = items
         if changed:
             authorise_callback(request, callbacks.ShowRoadmap())
         buttons = [notices.roadmap_button()]
@@ -91,7 +83,7 @@ NEWS = MessageKind(
 SOON = replace(NEWS, name="milestones soon", sound=Sound.NEVER)
 STAFF_NEWS = replace(NEWS, name="staff roadmap news", permission=Permission.MANAGE)
 """News that somebody else is late, which members must not get."""
-WITHDRAWN = MessageKind("action item withdrawn", permission=Permission.SEE_MEETINGS, is_bulk=True)
+WITHDRAWN = replace(NEWS, name="action item withdrawn", restate=None)
 ROADMAP = copies.COMBINED_NEWS
 
 _CAUSED_BY_TIME = {Event.SOON, Event.REMINDER, Event.OVERDUE}

@@ -41,25 +41,20 @@ def fingerprint(items: Sequence[ActionItem]) -> str:
 
 
 def make_key(ref: str, news: News) -> str:
-    """Return a message's key: "REF FINGERPRINT 7:1234 9:5678", with a short one for each item.
+    """Return a message's key: "REF 7:1234 9:5678", with a checksum of what it says of each item.
 
     The items are in the order of the message's lines, which is how a line is found again.
     """
     items = list(chain(*notices.group_by_event(news).values()))[:MAX_FOLLOWED_ITEMS]
-    return " ".join([ref, fingerprint(items), *map(_name_in_key, items)])
+    return " ".join([ref, *map(_name_in_key, items)])
 
 
 def _name_in_key(item: ActionItem) -> str:
     return f"{item.id}:{fingerprint([item])[-4:]}"
 
 
-def names_items(card: SentMessage) -> bool:
-    """Return False for news that version 1.2 sent, whose key has no ids."""
-    return bool(_list_ids(card))
-
-
 def _list_ids(card: SentMessage) -> list[int]:
-    _ref, _fingerprint, *names = card.key.split()
+    _ref, *names = card.key.split()
     return [int(name.partition(":")[0]) for name in names]
 
 
@@ -72,16 +67,12 @@ def load_items(context: Context, card: SentMessage) -> list[ActionItem]:
 def list_changed(
     context: Context, card: SentMessage, items: Sequence[ActionItem]
 ) -> list[ActionItem]:
-    """Return the items that have changed since a message was sent.
-
-    A key of version 1.4 has only the common fingerprint. If that differs, all count as changed.
-    """
-    _ref, sent_fingerprint, *names = card.key.split()
-    is_same = fingerprint(items) == sent_fingerprint
+    """Return the items that have changed since a message was sent."""
+    _ref, *names = card.key.split()
     return [
         item
         for item in items
-        if not (is_same or _name_in_key(item) in names) or _list_corrections(context, card, item)
+        if _name_in_key(item) not in names or _list_corrections(context, card, item)
     ]
 
 
@@ -171,31 +162,14 @@ def keep_words_of_one(context: Context, card: SentMessage, item: ActionItem, rea
 
 def keep_words_of_several(context: Context, card: SentMessage, items: Sequence[ActionItem]) -> str:
     """Return the HTML of combined news, less the lines of items that were deleted or erased."""
-    kept_ids = _select_unerased_ids(context, card, items)
+    since = card.queued_at
+    kept_ids = {item.id for item in items if not is_erased_since(context, Subject.of(item), since)}
     ids = iter(_list_ids(card))
     kept = []
     for entry in _BEFORE_ENTRY.split(load_sent(card).html):
         if not entry.lstrip("\n").startswith(_BULLET) or next(ids, None) in kept_ids:
             kept.append(entry)
     return _cut_recalled_results(context, card, items, "".join(kept))
-
-
-def _select_unerased_ids(
-    context: Context, card: SentMessage, items: Sequence[ActionItem]
-) -> set[int]:
-    since = card.queued_at
-    return {item.id for item in items if not is_erased_since(context, Subject.of(item), since)}
-
-
-def is_recall_in_doubt(context: Context, card: SentMessage, items: Sequence[ActionItem]) -> bool:
-    """Return whether a line must go, and the key cannot tell which.
-
-    A key of version 1.4 is in the order of the lines only if the message has a single list.
-    """
-    kinds = [block.kind for block in load_sent(card).blocks]
-    if ":" in card.key.split()[-1] or kinds.count("table") == 1:
-        return False
-    return _select_unerased_ids(context, card, items) != set(_list_ids(card))
 
 
 def _cut_recalled_results(

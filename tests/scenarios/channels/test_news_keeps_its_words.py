@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from zlib import crc32
 
 import pytest
 
@@ -13,12 +14,13 @@ from bot.features.inbox.callbacks import ShowInboxItem
 from bot.features.meetings.services import _reminder_time
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.privacy.services import erase_person
-from bot.features.roadmap import forms, lifecycle, sent_news
+from bot.features.roadmap import forms, lifecycle
 from bot.features.roadmap.callbacks import ShowActionItem
 from bot.framework.records import access, editing, history
 from bot.framework.records.callbacks import EraseOldValues
 from bot.framework.records.copies import COMBINED_NEWS
 from bot.framework.records.models import Subject
+from storage.migrations.news_keys import BEFORE_VERSION, convert_news_keys
 from tests.support.labels import has_text, ru, ticked
 from tests.support.snapshots import cached_step
 from tests.support.steps.absentee import send_vote
@@ -118,13 +120,19 @@ async def reach(world: World, *item_ids: int, result: str | None = None) -> None
 
 
 async def use_key_of_1_4(world: World) -> None:
-    """Make the key of the last news name its items by their ids alone, lowest first."""
-    [(key,)] = await world.rows("SELECT key FROM outbox ORDER BY id DESC LIMIT 1")
-    ref, _fingerprint, *names = key.split()
-    ids = sorted(int(name.partition(":")[0]) for name in names)
-    items = await as_organiser(world, lambda r: [r.store.action_items.get(each) for each in ids])
-    old_key = " ".join([ref, sent_news.fingerprint(items), *map(str, ids)])
-    await world.execute(f"UPDATE outbox SET key = '{old_key}' WHERE key = '{key}'")
+    """Give all news a key with one checksum and the ids, lowest first. Then upgrade the keys."""
+    for (key,) in set(await world.rows("SELECT key FROM outbox WHERE kind = 'roadmap news'")):
+        ref, *names = key.split()
+        ids = sorted(int(name.partition(":")[0]) for name in names)
+        items = await as_organiser(
+            world, lambda r, ids=ids: list(map(r.store.action_items.get, ids))
+        )
+        facts = [(item.text, item.day, item.is_open, item.organisation_id) for item in items]
+        old_key = " ".join([ref, str(crc32(repr(facts).encode())), *map(str, ids)])
+        await world.execute("UPDATE outbox SET key = :old WHERE key = :key", old=old_key, key=key)
+    await world.app.database.transaction(
+        lambda store: convert_news_keys(store.sql._connection, BEFORE_VERSION)
+    )
 
 
 async def move_milestones(world: World, reasons: dict[str, str]) -> None:
@@ -281,23 +289,40 @@ async def test_news_names_the_next_milestone_until_that_is_deleted(cluster, item
     assert "Выставка" not in news.text
 
 
-@pytest.mark.parametrize("has_key_of_1_4", [False, True])
-async def test_a_deleted_namesake_leaves_news_of_several_kinds(cluster, has_key_of_1_4):
-    await add_milestones(cluster, "Каталог", "Каталог")
-    await edit(cluster, FIRST, {forms.DUE: "2026-05-20"})
-    await act(cluster, lambda r: editing.cancel_record(r, access.load(r, SECOND), "Нет денег"))
-    await advance_time(cluster, minutes=11)
-    news = Sent(cluster, OWNER)
+async def move_one_and_cancel_another(world: World, *titles: str) -> Sent:
+    """Return the news, whose lists are not in the order of the ids."""
+    await add_milestones(world, *titles)
+    await edit(world, SECOND, {forms.DUE: "2026-05-20"})
+    await act(world, lambda r: editing.cancel_record(r, access.load(r, FIRST), "Нет денег"))
+    await advance_time(world, minutes=11)
+    news = Sent(world, OWNER)
+    assert news.text.index("20 мая") < news.text.index("Нет денег")
+    return news
+
+
+@pytest.mark.parametrize(("title", "has_key_of_1_4"), [("Каталог", False), ("Сайт & Ко", True)])
+async def test_a_deleted_item_leaves_news_of_several_kinds(cluster, title, has_key_of_1_4):
+    news = await move_one_and_cancel_another(cluster, "Каталог", title)
     if has_key_of_1_4:
         await use_key_of_1_4(cluster)
     await act(cluster, lambda request: request.redraw_cards(COMBINED_NEWS))
     assert news.text == news.first_text
-    assert "20 мая" in news.text
 
-    await delete(cluster, FIRST)
+    await delete(cluster, SECOND)
     assert "20 мая" not in news.text
     assert news.text.count("Каталог") == 1
-    assert ("Нет денег" in news.text) is not has_key_of_1_4
+    assert "Нет денег" in news.text
+
+
+async def test_an_upgrade_shows_namesakes_of_several_lists_as_they_now_are(cluster):
+    news = await move_one_and_cancel_another(cluster, "Каталог", "Каталог")
+    await use_key_of_1_4(cluster)
+    await act(cluster, lambda request: request.redraw_cards(COMBINED_NEWS))
+    assert news.text.count("Каталог") == 2
+
+    await delete(cluster, SECOND)
+    assert "20 мая" not in news.text
+    assert news.text.count("Каталог") == 1
 
 
 async def test_news_keeps_the_line_of_an_item_whose_history_was_erased_earlier(cluster):
