@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from typing import cast
 from zoneinfo import ZoneInfo
 
@@ -22,15 +22,18 @@ from bot.lib.parsing.datetimes import (
 )
 from bot.lib.parsing.sentences import (
     DateWords,
+    Sentence,
     is_filler,
     is_only_about_answers,
     is_quoted,
     list_backward_days,
+    list_content_words,
     list_dates,
     says,
     search,
     split_clauses,
     split_lines,
+    split_sentences,
     to_sentences,
 )
 from bot.lib.parsing.spoken_dates import (
@@ -40,6 +43,7 @@ from bot.lib.parsing.spoken_dates import (
     resolve,
     split_choice_of_dates,
 )
+from bot.lib.parsing.text import has_list_marker
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import dates as date_words
 from bot.lib.vocabulary import reading as words
@@ -54,6 +58,24 @@ _UNKNOWN = "unknown"
 
 
 @dataclass(frozen=True)
+class LoneMonth:
+    """A month that she names without a day, such as "in March" on a line of its own."""
+
+    tokens: Mapping[str, str]
+    """The result of `tokenise`."""
+    is_alternative: bool = False
+    """True for the April of "in March or in April"."""
+
+    def includes(self, day: date) -> bool:
+        month = date_words.MONTHS_IN_ANY_CASE[self.tokens["period_month"]]
+        return (month, int(self.tokens.get("year", day.year))) == (day.month, day.year)
+
+    def contradicts(self, each: DateWords, day: date) -> bool:
+        """Return whether "the 9th" or "Tuesday" was read as a day of another month."""
+        return _leaves_month_open(each) and not self.includes(day)
+
+
+@dataclass(frozen=True)
 class MessageDates:
     """The dates of a message, and the zone of their hours."""
 
@@ -64,6 +86,8 @@ class MessageDates:
     """A sentence after which no hour is certain, such as "at 10 7" or "Times are in PST"."""
     backward_days: Mapping[int, str]
     """The 26 of "26 or 2 March", which may be in another month, with its sentence."""
+    lone_months: Sequence[LoneMonth]
+    """The months that may be those of her days, wherever they stand in the message."""
 
     def find_doubt(self, answer: str, now: datetime) -> str:
         """Return her words that disagree with what was read, which has a date on each line."""
@@ -71,6 +95,10 @@ class MessageDates:
             tokens = tokenise(line)
             if self.hour_doubt and "time" in tokens:
                 return self.hour_doubt
+            for each in list_dates(split_choice_of_dates([line])):
+                for day in list_possible_days(each.tokens, now) if each.has_day else ():
+                    if typed := self._find_day_out_of_lone_months(day, now):
+                        return typed.sentence.typed
             if not {"day", "month", "year"} <= tokens.keys():
                 continue  # it is still in her words, which the question's parser checks
             if int(tokens["day"]) in self.backward_days:
@@ -80,6 +108,23 @@ class MessageDates:
             if other_weekday := self._find_other_weekday(tokens, now):
                 return other_weekday.text
         return ""
+
+    def _find_day_out_of_lone_months(self, day: date, now: datetime) -> DateWords | None:
+        """Return "the 9th" or "Tuesday" if it was read as a day of February, despite "in March".
+
+        Two things keep the day: a date of its month in the same sentence, as in "the 9th or
+        10 February", and being the deadline beside other days, as "reply by Friday" is.
+        """
+        is_choice = any(month.is_alternative for month in self.lone_months)
+        is_included = any(month.includes(day) for month in self.lone_months)
+        if not self.lone_months or (is_included and not is_choice):
+            return None
+        days = [each for each in self.dates if each.has_day and not each.is_denied]
+        for each in [each for each in days if not each.is_limit] or days:
+            has_month = any(other.month == day.month for other in days if _are_near(each, other))
+            if _leaves_month_open(each) and not has_month and _may_mean(each, day, now):
+                return each
+        return None
 
     def _find_other_weekday(self, tokens: dict[str, str], now: datetime) -> DateWords | None:
         """Return "Wednesday 9 March" if that day was read, although it is a Tuesday."""
@@ -138,13 +183,51 @@ def is_on_other_weekday(each: DateWords, now: datetime) -> bool:
     return {"weekday", "date"} <= each.tokens.keys() and not list_possible_days(each.tokens, now)
 
 
+def _are_near(one: DateWords, other: DateWords) -> bool:
+    return one.sentence is other.sentence and one.is_limit == other.is_limit
+
+
+def _leaves_month_open(each: DateWords) -> bool:
+    """Return True for "the 9th" and "Tuesday", but not for "9 March" and "tomorrow"."""
+    return "number" in each.tokens or (each.has_day and "date" not in each.tokens)
+
+
+def _may_mean(each: DateWords, day: date, now: datetime) -> bool:
+    if "number" in each.tokens:
+        return int(each.tokens["number"]) == day.day
+    return day in list_possible_days(each.tokens, now)
+
+
+def _list_lone_months(sentence: Sentence) -> list[LoneMonth]:
+    """Return the month of "both are in March", "Month: March" and "early March".
+
+    That of "the plan for March" is a topic.
+    """
+    months = [
+        LoneMonth(each.tokens, each.is_alternative)
+        for each in sentence.dates
+        if each.month and not (each.has_day or each.is_denied)
+    ]
+    if not any(each.has_day for each in sentence.dates):
+        months += filter(None, map(read_lone_month, split_clauses(sentence.text)))
+    return months
+
+
+def read_lone_month(text: str) -> LoneMonth | None:
+    """Return the month of a text that says nothing else, such as "May" or "in early March"."""
+    content = list_content_words(re.sub(rf"(?i)\b(?:{words.AFTER_DATE})\b", "", text))
+    tokens = tokenise(" ".join(content))
+    return LoneMonth(tokens) if "period_month" in tokens else None
+
+
 def _may_lend_month(each: DateWords) -> bool:
     return not (each.is_denied or is_only_about_answers(each.clause))
 
 
 def survey_dates(text: str) -> MessageDates:
     """Find the dates of a message and the zone that it names, beside an hour or by itself."""
-    sentences = to_sentences(line for line in split_lines(text) if not is_quoted(line))
+    lines = [line for line in split_lines(text) if not is_quoted(line)]
+    sentences = to_sentences(lines)
     dates = list_dates(sentences)
     hours = [each for each in dates if each.has_hour and not _restates_hour(each)]
     zones = {_find_zone_of_hour(each): each.sentence for each in hours}
@@ -159,7 +242,13 @@ def survey_dates(text: str) -> MessageDates:
     if len(zones) == 1:
         zone = "".join(zones.keys() - {_LOCAL, _UNKNOWN})
     backward_days = {day: each.typed for each in sentences for day in list_backward_days(each.text)}
-    return MessageDates(dates, zone, "".join(each.typed for each in doubts[:1]), backward_days)
+    # The month of an agenda's item, "• fair in June", is not that of the meeting.
+    topics = {part for line in lines if has_list_marker(line) for part in split_sentences(line)}
+    lone_months = [
+        month for each in sentences if each.typed not in topics for month in _list_lone_months(each)
+    ]
+    hour_doubt = "".join(each.typed for each in doubts[:1])
+    return MessageDates(dates, zone, hour_doubt, backward_days, lone_months)
 
 
 def _restates_hour(each: DateWords) -> bool:

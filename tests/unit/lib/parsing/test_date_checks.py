@@ -304,3 +304,70 @@ def test_what_is_doubted_in_a_message_is_not_taken_as_an_answer(job: str, text: 
     form, answers, key = JOBS[job]
     with pytest.raises(Refusal):
         parse_answers(form.questions_by_key[key], text, ParseContext(answers, NOW))
+
+
+@in_both_languages
+def test_a_day_is_in_no_other_month_than_one_that_stands_by_itself(language: str):
+    notes = {
+        "ru": ["{m}", "Месяц: {m}", "на {m}", "в начале {of}", "в {in_}", "Обе даты в {in_}"],
+        "en": ["{m}", "Month: {m}", "of {m}", "early {m}", "in {m}", "Both days are in {m}"],
+    }
+    choices = {
+        "ru": ["Когда соберёмся? {a}-го или {b}-го", "Когда?\n1. {a}-го\n2. {b}-го\n"],
+        "en": ["the {a}th or the {b}th", "When?\n1. the {a}th\n2. the {b}th\n"],
+    }
+    for random, now, day in list_cases():
+        now = now.replace(day=1)  # noqa: PLW2901 - the day is still ahead in this month too
+        name = format_date(day, "LLLL", language)
+        of = format_date(day, "MMMM", language)
+        number = {"ru": f"{day.day}-го", "en": f"the {day.day}th"}[language]
+        weekday = format_date(now + timedelta(days=2), "E", language)
+        texts = [("poll", each.format(a=day.day, b=day.day + 1)) for each in choices[language]]
+        for job, shape in ONE_TIME[language].items():
+            texts.append((job, shape.format(f"{random.choice([number, weekday])} 11:00")))
+        for job, days in texts:
+            note = random.choice(notes[language]).format(m=name, of=of, in_=f"{of[:-1]}е")
+            text = random.choice([f"{days}\n{note}", f"{note}\n{days}"])
+            second = day + timedelta(days=1)
+            right = [date_title(day), date_title(second)] if job == "poll" else at(day, 11)
+            assert read(job, text, now) in (ASKED, right), text
+
+
+@pytest.mark.parametrize(
+    ("job", "text"),
+    [
+        ("poll", "Когда соберёмся? 9-го или 10-го\nв марте"),
+        ("poll", "the 9th or the 10th\nin March"),
+        ("poll", "the 9th or the 10th\nMay"),
+        ("poll", "Ответьте до 5 февраля\nКогда? 9-го или 10-го\nв марте"),
+        ("poll", "В марте или в апреле\nКогда? 9-го или 10-го"),
+        ("poll", "В марте 2028\nКогда? 9-го или 10-го"),
+        ("meeting", "Board on the 9th at 10:00. It is in March."),
+        ("meeting", "Совет в марте\nво вторник в 10:00"),
+        ("vote", "1. Утвердить смету\n2. Принять отчёт\nГолосуем до 9-го\nв марте"),
+    ],
+)
+def test_a_month_that_stands_apart_from_the_days_is_not_passed_over(job: str, text: str):
+    assert read(job, text) == ASKED
+
+
+def test_a_month_by_itself_leaves_the_days_in_it_and_the_deadline_for_answers():
+    titles = [date_title(date(2027, 2, day)) for day in (9, 10)]
+    assert read("poll", "Когда? 9-го или 10-го\nв феврале") == titles
+    form, answers, _key = JOBS["poll"]
+    text = "В марте\nКогда? 9-го или 10-го\nОтветьте до пятницы"
+    reading = read_checked(NO_REQUEST, form, text, ParseContext(answers, NOW), NOW)
+    assert not reading.doubts
+
+
+@pytest.mark.parametrize(
+    "plan", ["В марте:\nАльфа — 9-го\nБета — 10-го", "Alpha — the 9th\nBeta — the 10th\nin March"]
+)
+def test_a_milestone_is_in_no_other_month_than_one_on_a_line_of_its_own(plan: str):
+    assert all(not row.due or row.due.month == 3 for row in read_rows(plan, NOW))
+
+
+def test_each_month_of_a_plan_holds_for_the_rows_below_it():
+    plan = "Февраль:\nАльфа — 9-го\nМарт:\nБета — 10-го\nГамма — 2 апреля"
+    dues = {row.title: row.due for row in read_rows(plan, NOW) if row.title}
+    assert dues == {"Альфа": date(2027, 2, 9), "Бета": None, "Гамма": date(2027, 4, 2)}
