@@ -34,7 +34,7 @@ from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.plugins.spreadsheet_import import repairs
 from bot.plugins.spreadsheet_import.models import NAME_COLUMNS, Entry, Note, NoteKind
-from bot.plugins.spreadsheet_import.status_remarks import split_status
+from bot.plugins.spreadsheet_import.status_remarks import split_name_and_status
 from bot.plugins.spreadsheet_import.vocabulary import (
     CONTACT_SYNONYMS,
     CORE_MANUFACTURER_SYNONYMS,
@@ -238,7 +238,7 @@ def _move_status_out_of_names(cells: dict[str, str]) -> None:
     if "status" in cells:
         return
     for column in sorted(NAME_COLUMNS & cells.keys()):
-        cells[column], status = split_status(cells[column])
+        cells[column], status = split_name_and_status(cells[column])
         if status:
             cells["status"] = status
 

@@ -34,6 +34,7 @@ from bot.plugins.spreadsheet_import.reading.sheets import CoveredCell, Row
 from bot.plugins.spreadsheet_import.vocabulary import (
     HEAD_WORDS,
     JOB_TITLE_HEADINGS,
+    MEMBER_WORDS,
     NAME_HEADING_WORDS,
     NAME_PART_HEADINGS,
     ORGANISATION_HEADINGS,
@@ -53,6 +54,7 @@ _SAMPLE_ROWS = 30
 _SAMPLE_CHARS = 200
 _MAX_HEADER_ROWS = 4
 
+_MEMBER_WORD = re.compile(MEMBER_WORDS, re.IGNORECASE)
 _NAME_WORD = re.compile(rf"\b({NAME_HEADING_WORDS})\b", re.IGNORECASE)
 _NAME_PART = re.compile(rf"\b(?:{NAME_PART_HEADINGS})\b")
 _FIGURE = re.compile(r"[-($€£]*\d")
@@ -145,8 +147,19 @@ def has_known_headings(row: Sequence[str]) -> bool:
     """
     if any(_EMAIL.search(cell[:_SAMPLE_CHARS]) or is_valid_inn(cell) for cell in row):
         return False
+    if _is_name_with_status(row):
+        return False
     cells = [cell for cell in row if not normalise_heading(cell).endswith(JOB_TITLE_HEADINGS)]
     return any(map(is_built_in_heading, cells)) or _count_known(cells) > 1
+
+
+def _is_name_with_status(row: Sequence[str]) -> bool:
+    """Return True for "Acme Ltd, Member" and "Acme, member", though "Member" is also a heading."""
+    words = [cell for cell in row if _MEMBER_WORD.fullmatch(cell.strip())]
+    if not words:
+        return False
+    is_after_name = words[0].islower() and row[0][:1].isupper() and not _list_matches(row[0])
+    return is_after_name or any(map(shapes.looks_like_organisation, row))
 
 
 def is_built_in_heading(cell: str) -> bool:

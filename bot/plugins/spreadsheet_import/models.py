@@ -181,6 +181,8 @@ class Entry:
     """Whether its person has the telephone or address of somebody who was erased."""
     status_words: str = ""
     """What the list says about its status, if staff must be asked what that means."""
+    remark: str = ""
+    """Its words that no heading explains. They may describe the firm, or deny it a vote."""
     blank_status_title: str = ""
     """The heading over the list's statuses, under which staff are asked if this row has none."""
 

@@ -22,6 +22,7 @@ from bot.plugins.spreadsheet_import import (
     pasted,
     pasted_statuses,
     status_remarks,
+    unexplained_words,
 )
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt
 from bot.plugins.spreadsheet_import.headers import (
@@ -118,6 +119,9 @@ def parse_sheets(
         entries = list(_with_status_remarks(entries, rows, header, keys, layout))
         if known_keys and pasted.REST_COLUMN not in dict(layout.columns):
             entries = list(map(_with_unrecognised_text, entries, body))
+        if not header.rows:
+            explained = {*keys, *dict(layout.columns)}
+            entries = list(_with_remarks(entries, body, explained))
     return ParsedList(
         entries=entries,
         fault=fault,
@@ -195,6 +199,14 @@ def _with_status_remarks(
             words = _extract_values(status_keys, cells).get("status", sections.get(entry.row, ""))
         words = excerpt(words, MAX_UNREAD_CHARS)
         yield replace(entry, status_words=words, blank_status_title=blank_title)
+
+
+def _with_remarks(
+    entries: Sequence[Entry], body: Sequence[Row], explained_columns: set[int]
+) -> Iterator[Entry]:
+    for entry, (_, cells) in zip(entries, body, strict=True):
+        unread = [cell for number, cell in enumerate(cells, 1) if number not in explained_columns]
+        yield unexplained_words.with_remark(entry, unread)
 
 
 def _find_title_of_statuses(

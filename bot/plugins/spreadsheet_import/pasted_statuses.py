@@ -14,7 +14,8 @@ def with_statuses(entries: Sequence[Entry], heading: str, parser: RowParser) -> 
     """Take a line's unread words for its status, if the list is one that gives statuses.
 
     It is such a list if it has a `heading` for them, or if at least half of the lines with further
-    words have a known status. "Acme — on hold" is then asked about.
+    words have a known status. Each status then has its own question. In other lists the words
+    are remarks, which share one question; see `unexplained_words`.
     """
     read = [_with_unread_status(entry, parser) for entry in entries]
     if heading:

@@ -255,6 +255,8 @@ class StatusQuestion:
     answer: StatusAnswer | None
     names: list[str] = field(default_factory=list)
     """The organisations that it is about."""
+    remarks: Sequence[str] = ()
+    """In place of `words`: all the list's unexplained remarks, which share one question."""
 
 
 @dataclass(frozen=True)
@@ -431,9 +433,11 @@ class _Statuses:
         self.skipped: list[tuple[int, Note]] = []
         self.are_all_observers = answers.get(str(ALL_NEW)) == StatusAnswer.OBSERVE
         self._answers = answers
+        self._remarks: list[str] = []
 
     def settle(self, plans: Sequence[OrganisationPlan]) -> list[OrganisationPlan]:
         """Set each new one's legal form and status, and return those that are not left out."""
+        self._remarks = list(dict.fromkeys(filter(None, map(_find_open_remark, plans))))
         kept = {}
         for plan in plans:
             if plan.stored or self._settle_new(plan):
@@ -459,8 +463,9 @@ class _Statuses:
         title = plan.rows[0].blank_status_title
         if title and votes_by_default and not (words or is_authority):
             words = f"{title}: —"
-        if words or (is_authority and votes_by_default):
-            answer = self._ask(words, details.short_name)
+        remarks = self._remarks if _find_open_remark(plan) else []
+        if words or remarks or (is_authority and votes_by_default):
+            answer = self._ask(words, remarks, details.short_name)
             if answer is StatusAnswer.LEAVE_OUT:
                 note = Note(NoteKind.EXCLUDED, values={"cell": details.short_name})
                 self.skipped += [(row.row, note) for row in plan.rows]
@@ -473,15 +478,30 @@ class _Statuses:
         plan.organisation = replace(plan.organisation, details=details, status=status)
         return True
 
-    def _ask(self, words: str, name: str) -> StatusAnswer | None:
+    def _ask(self, words: str, remarks: Sequence[str], name: str) -> StatusAnswer | None:
         """Add an organisation to the question about these words, and return the answer in force."""
         digest = to_digest(f"status {fold_case(words)}")
+        if remarks:  # an answer does not cover the remarks of lines that are sent later
+            digest = to_digest(f"remarks {remarks}")
         given = self._answers.get(str(digest))
         answer = next((each for each in StatusAnswer if each == given), None)
         if self.are_all_observers and answer is not StatusAnswer.LEAVE_OUT:
             answer = StatusAnswer.OBSERVE
-        self.questions.setdefault(digest, StatusQuestion(words, digest, answer)).names.append(name)
+        question = StatusQuestion(words, digest, answer, remarks=remarks)
+        self.questions.setdefault(digest, question).names.append(name)
         return answer
+
+
+def _find_open_remark(plan: OrganisationPlan) -> str:
+    """Return the remark about a new organisation that would otherwise get a vote unasked, or ""."""
+    details = _with_inferred_legal_form(plan.organisation.details)
+    if plan.stored or organisation_rules.AUTHORITY in {details.legal_form, details.cluster_role}:
+        return ""
+    if any(
+        "status" in row.values or row.status_words or row.blank_status_title for row in plan.rows
+    ):
+        return ""
+    return ", ".join(row.remark for row in plan.rows if row.remark)
 
 
 def _ask_about_erasure(

@@ -13,16 +13,24 @@ from bot.lib.parsing.shapes import looks_like_organisation
 from bot.lib.parsing.text import has_letters
 from bot.plugins.spreadsheet_import.reading.sheets import Row
 from bot.plugins.spreadsheet_import.repairs import is_placeholder
-from bot.plugins.spreadsheet_import.vocabulary import STATUS_WORDS, SUBHEADINGS, YES_OR_NO
+from bot.plugins.spreadsheet_import.vocabulary import (
+    MEMBER_WORDS,
+    STATUS_WORDS,
+    SUBHEADINGS,
+    YES_OR_NO,
+)
 
 _SEARCHED_CHARS = 300
 _STATUS_WORD = re.compile(rf"\b(?:{STATUS_WORDS})\b", re.IGNORECASE)
 _CONTACT = r"(?:\S+@|(?:\+\d|8)[\d ()-]{9})"
 _STATUS_PART = re.compile(
-    rf"(?: ?[,;:|\t(—–]| -|{AFTER_WHOLE_NAME} ) *((?:{STATUS_WORDS})\b[^,;|\t()@«»\"]{{0,60}}?)"
+    rf"(?: ?[,;:|\t(—–]| -|{AFTER_WHOLE_NAME} ) *"
+    rf"((?:{STATUS_WORDS})\b[^,;|\t()@«»\"]{{0,60}}?|(?:{MEMBER_WORDS})\.?)"
     rf"(?:\)|(?=[,;|\t]|$| {_CONTACT}))",
     re.IGNORECASE,
 )
+_LAST_WORDS = re.compile(rf"(\S+ \S.*?)(?<![ыио]й) ({STATUS_WORDS}|{MEMBER_WORDS})")
+"""A name and a status in lower case. After an adjective it is the name's: «ООО Тайный участник»."""
 _SUBHEADING = re.compile(
     rf"(?:[IVX\d.]+[.) ] ?)?(?:{SUBHEADINGS}|{STATUS_WORDS})\b|.*:$", re.IGNORECASE
 )
@@ -35,6 +43,14 @@ def split_status(text: str) -> tuple[str, str]:
     if part is None or looks_like_organisation(part[1]):
         return text, ""
     return text[: part.start()] + text[part.end() :], part[1].strip(" .")
+
+
+def split_name_and_status(name: str) -> tuple[str, str]:
+    """Split as `split_status` does, or at a mere space, as in «ООО Бета исключен»."""
+    rest, status = split_status(name)
+    if not status and (words := _LAST_WORDS.fullmatch(name[:_SEARCHED_CHARS])):
+        return words[1], words[2]
+    return rest, status
 
 
 def find_remark(cells: Sequence[str], titles: Sequence[str], numbers: Collection[int]) -> str:

@@ -82,6 +82,7 @@ from bot.plugins.spreadsheet_import.rules import (
 T = TypeVar("T")
 
 _MAX_LISTED = 5
+_MAX_REMARKS = 30
 """How many names at one address are shown."""
 _COLUMNS_PER_PARAGRAPH = 10
 
@@ -358,6 +359,7 @@ def _describe_new_votes(plan: Plan) -> list[Text]:
         has_status = any("status" in row.values or row.status_words for row in planned.rows)
         has_status |= planned.organisation.details.legal_form == "authority"  # she was asked
         has_status |= bool(planned.rows[0].blank_status_title)  # and about a blank status too
+        has_status |= any(row.remark for row in planned.rows)  # and about a remark
         if planned.organisation.votes and role == "authority":
             authorities.append(planned.organisation.name)
         elif planned.organisation.votes and not (role or has_status):
@@ -447,9 +449,9 @@ def _run_titles_together(rows: Sequence[Row]) -> Table[int]:
     return Table(starts, to_row, caption=Text("import-layout"))
 
 
-def _join_first(texts: Sequence[str]) -> str:
-    first = "; ".join(texts[:_MAX_LISTED])
-    if len(texts) > _MAX_LISTED:
+def _join_first(texts: Sequence[str], limit: int = _MAX_LISTED) -> str:
+    first = "; ".join(texts[:limit])
+    if len(texts) > limit:
         return f"{first}; …"
     return first
 
@@ -464,6 +466,11 @@ def _status_row(pending: Import, plan: Plan, question: StatusQuestion) -> Row:
     title = Text("import-status-authorities")
     if question.words:
         title = Text.of("import-status-words", words=question.words)
+    remarks = None
+    if question.remarks:
+        title = Text("import-status-remarks")
+        starts = [excerpt(remark) for remark in question.remarks]
+        remarks = Text.of("import-status-words", words=_join_first(starts, _MAX_REMARKS))
     labels = dict(_STATUS_LABELS)
     if plan.are_all_observers:
         del labels[StatusAnswer.VOTE]
@@ -473,7 +480,7 @@ def _status_row(pending: Import, plan: Plan, question: StatusQuestion) -> Row:
             callback = AnswerAboutColumn(pending.id, question.digest, int(answer))
             buttons.append(Button(label, callback))
     names = _join_first(question.names)
-    return Row(title, [names, _STATUS_STATES[question.answer]], buttons=buttons)
+    return Row(title, [remarks, names, _STATUS_STATES[question.answer]], buttons=buttons)
 
 
 def _doubtful_row(pending: Import, row: DoubtfulRow) -> Row:

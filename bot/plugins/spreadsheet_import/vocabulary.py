@@ -57,10 +57,14 @@ STATUS_WORDS = (
     # Expelled, dropped out, left, suspended, wound up; the date of expulsion or of leaving.
     r"|исключ[её]н(?:[аоы]|ные)?|выбы(?:л[аои]?|вшие)|выш(?:ел|л[аои])"
     r"|(?:членство )?приостановлен\w*|ликвидирован\w*|дата (?:исключения|выхода|выбытия)"
+    # Paused; "candidate" alone, unlike the degree «кандидат наук».
+    r"|на паузе|on hold|(?:кандидаты?|candidates?|applicants?)(?! ?[\w.-]+\w)"
     r"|observers?|non-?voting|no vote|with(?:out)? a vote|(?:associate|honorary|former) members?"
     r"|resigned|expelled|suspended|withdrawn|lapsed|inactive|dissolved|(?:former|left)$"
 )
 """A pattern for the words that speak of an organisation's vote or membership wherever they are."""
+MEMBER_WORDS = "(?:участник|член)(?: кластера)?|participant|(?:full |voting )?member"
+"""A pattern for the words that are a status only if they stand alone: "participant", "member"."""
 
 VOTING_SYNONYMS = (
     *("да", "голосует", "голосующий", "участник", "участник кластера", "член", "член кластера"),

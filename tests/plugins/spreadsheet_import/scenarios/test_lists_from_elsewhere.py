@@ -64,7 +64,7 @@ async def test_a_description_is_not_part_of_a_name(cluster: World) -> None:
     )
     await cluster.presses(ORGANISER, ru("organisation-add-typed"))
     assert "оптовая торговля" in await cluster.presses(ORGANISER, ru("import-are-participants"))
-    await cluster.presses(ORGANISER, ru("import-confirm"))
+    await cluster.presses(ORGANISER, ru("import-make-voters"), ru("import-confirm"))
     assert await cluster.rows(NAMES) == THREE
 
 

@@ -98,3 +98,12 @@ async def test_the_answers_to_two_questions_never_share_a_row(cluster: World) ->
     rows = [row for row in cluster.keyboard(ORGANISER) if row[0][0].isdigit()]
     numbers = [{label[0] for label in row} for row in rows]
     assert numbers == [{"1"}, {"1"}, {"2"}, {"2"}]
+
+
+async def test_one_press_gives_a_vote_to_firms_with_descriptions(cluster: World) -> None:
+    preview = await paste_list(cluster, "АО «Луч» — оптика\nАО «Обь» — торговля")
+    assert has_text(preview, "import-status-remarks")
+    assert ru("import-confirm") not in cluster.labels(ORGANISER)
+    [label] = [each for each in cluster.labels(ORGANISER) if ru("import-make-voters") in each]
+    await cluster.presses(ORGANISER, label, ru("import-confirm"))
+    assert await cluster.rows(STATUSES) == [("АО «Луч»", "votes"), ("АО «Обь»", "votes")]

@@ -55,6 +55,7 @@ def test_each_unknown_status_is_asked_about_once(heading: str, first: str, secon
         (f"{LAD}\n{YUG} — Ким Олег, без права голоса, kim@yug.ru", []),
         (f"{LAD}\n{YUG} — Ким Олег, исключен", ["исключен"]),
         (f"{LAD}\n{YUG}, kim@yug.ru, Resigned", ["Resigned"]),
+        (f"{LAD}\tучастник\n{YUG}\tкандидат", ["кандидат"]),
         (f"Наблюдатели:\n{YUG}\nУчастники:\n{LAD}", ["Наблюдатели"]),
         (f"Название\tФИО\n{LAD}\tЛи Ян\nВыбывшие\t\n{YUG}\tКим Олег", ["Выбывшие"]),
         (f"Название\tФИО\n{LAD}\tЛи Ян\n{YUG} (наблюдатель)\tКим Олег", []),
@@ -170,7 +171,7 @@ def test_a_telephone_after_a_status_is_kept() -> None:
 
 def test_one_observer_does_not_make_the_other_lines_remarks_statuses() -> None:
     plan = to_plan(paste(f"{LAD} — оптика\nАО «Обь» — торговля\n{YUG}, наблюдатель"))
-    assert sorted(voters(plan)) == ["АО «Обь»", LAD]
+    assert [each.remarks for each in plan.unanswered_statuses] == [["оптика", "торговля"]]
 
 
 def test_the_person_after_a_status_is_kept() -> None:
@@ -181,3 +182,70 @@ def test_the_person_after_a_status_is_kept() -> None:
 
 def test_a_first_name_of_two_headings_is_no_header() -> None:
     assert names(paste(f"Компания Статус\n{LAD}")) == ["Компания Статус", LAD]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        f"{YUG} — кандидат",
+        f"{YUG} — ждём документы",
+        f"{YUG} — Резерв",
+        f"{YUG} — нет",
+        f"{YUG} (ждём документы)",
+        f"{YUG} в резерве",
+        f"{YUG} — ждём решения директора",
+        f"{YUG} — Ким Олег, в резерве",
+        f"{YUG} — Ким Олег, директор (в резерве)",
+        f"{YUG}, в резерве до 01-03, www.yug.ru",
+        f"{YUG}\nКим Олег, kim@yug.ru, в резерве",
+        f"Кандидаты:\n{YUG}",
+        "АО Юг, в резерве",
+        "Beta Ltd — on hold",
+        "Beta Ltd - Under Review",
+        "АО Юг — Заморожено",
+        "Beta Ltd, Bob Ray, b@beta.com, awaiting approval",
+    ],
+)
+def test_no_remark_gives_a_vote_unasked(line: str) -> None:
+    plan = to_plan(paste(f"{LAD}\n{line}"))
+    assert voters(plan) == [LAD]
+    assert len(plan.unanswered_statuses) == 1
+
+
+def test_a_remark_in_a_table_without_a_header_is_asked_about() -> None:
+    assert voters(to_plan(paste(f"{LAD}\tЛи Ян\t\n{YUG}\tКим Олег\tв резерве"))) == [LAD]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        f"{YUG} (Томск)",
+        f"{YUG}, г. Томск, ул. Ленина, 5",
+        f"{YUG}, www.yug.ru, kim@yug, тел. 22-33",
+        f"{YUG} — Ким Олег, директор по развитию, kim@yug.ru",
+        f"{YUG} — Ким Олег, кандидат технических наук",
+        "ФГБУ «НИИТО» им. Я. Л. Цивьяна",
+        "Институт химии, биологии и физики",
+        "ООО Тайный участник",
+    ],
+)
+def test_names_people_and_addresses_are_no_remarks(line: str) -> None:
+    assert len(voters(to_plan(paste(line)))) == 1
+
+
+@pytest.mark.parametrize("name", [YUG, "АО Юг", "Beta Ltd", "Beta Trading"])
+@pytest.mark.parametrize(
+    "end", [" участник", " (участник)", ", member", " — Участник", " кандидат", " (on hold)"]
+)
+def test_a_status_does_not_stay_in_a_name(name: str, end: str) -> None:
+    assert names(paste(f"{LAD}\n{name}{end}")) == [LAD, name]
+
+
+def test_one_answer_settles_the_descriptions_but_no_status_or_later_line() -> None:
+    text = f"{LAD} — оптика\nАО «Обь» — торговля\nАО «Луч» — протезы\n{YUG} — кандидат"
+    shared, own = to_plan(paste(text)).unanswered_statuses
+    assert (shared.remarks, own.words) == (["оптика", "торговля", "протезы"], "кандидат")
+    answers = {str(shared.digest): StatusAnswer.VOTE}
+    assert len(voters(plan_import(paste(text).entries, Register(), {}, {}, answers))) == 3
+    longer = paste(f"{text}\nАО «Яр» — в резерве")
+    assert voters(plan_import(longer.entries, Register(), {}, {}, answers)) == []

@@ -73,6 +73,7 @@ import-far-off-count = Numbers that are hundreds of times off the others in thei
 import-answer-statuses = Nothing is saved yet. To import the list, first say below who votes.
 import-statuses = Do they vote?
 import-status-words = “{ $words }”
+import-status-remarks = Participants with a remark
 import-status-authorities = Public authorities
 import-status-unanswered = Your answer is needed.
 import-status-votes = They will have a vote.

@@ -75,6 +75,7 @@ import-far-off-count = Чисел, которые в сотни раз отли�
 import-answer-statuses = Пока ничего не сохранено. Чтобы загрузить список, ответьте ниже, кто голосует.
 import-statuses = Они голосуют?
 import-status-words = «{ $words }»
+import-status-remarks = Участники с пометками
 import-status-authorities = Органы власти
 import-status-unanswered = Нужен ваш ответ.
 import-status-votes = Получат право голоса.

@@ -1,0 +1,65 @@
+"""Finds the words about an organisation that no heading explains, as in "Acme — under review".
+
+No vocabulary tells such a status from what a firm does, so staff are asked before it gets a vote.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import replace
+
+from bot.lib.parsing import shapes
+from bot.lib.parsing.name_ends import AFTER_WHOLE_NAME, ASIDE, OUTSIDE_QUOTES
+from bot.lib.parsing.organisation_lines import is_surely_person
+from bot.lib.parsing.person_names import JOB_TITLE
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
+from bot.lib.vocabulary.organisations import BRANCH, NAMED_AFTER, STREET
+from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, excerpt
+from bot.plugins.spreadsheet_import.models import Entry, NoteKind
+from bot.plugins.spreadsheet_import.pasted import MISTYPED_CONTACT
+from bot.plugins.spreadsheet_import.repairs import is_placeholder
+from bot.plugins.spreadsheet_import.vocabulary import YES_OR_NO
+
+_LOWER = rf"(?=[a-z{CYRILLIC_LOWER}]+\b(?!\.))"
+_BEFORE_REMARK = re.compile(
+    rf"(?: [—–-] |: |(?: \(|{AFTER_WHOLE_NAME} |\b[A-Z{CYRILLIC_UPPER}]\w*, ){_LOWER})"
+    rf"(?!{BRANCH}|{NAMED_AFTER}){OUTSIDE_QUOTES}"
+)
+"""What ends the name in "Acme (frozen)", but not in "Acme (Leeds)" or «Институт химии, физики»."""
+_STREET = re.compile(rf"\b(?:{STREET})\b", re.IGNORECASE)
+_WORD = re.compile(r"[^\W\d_]{3}")
+_YES_OR_NO = re.compile(YES_OR_NO, re.IGNORECASE)
+
+
+def with_remark(entry: Entry, unread_cells: Iterable[str]) -> Entry:
+    """Give an entry its words that were not read, or were taken for a name or a title on trust."""
+    texts = [*unread_cells, *_list_doubtful_values(entry)]
+    texts += [note.values["cell"] for note in entry.notes if note.key is NoteKind.NOT_UNDERSTOOD]
+    pieces = [piece for text in texts for piece in excerpt(text, MAX_UNREAD_CHARS).split(", ")]
+    remark = ", ".join(dict.fromkeys(filter(_may_be_status, pieces)))
+    return replace(entry, remark=excerpt(remark, MAX_UNREAD_CHARS))
+
+
+def _list_doubtful_values(entry: Entry) -> list[str]:
+    name = entry.values.get("full_name") or entry.values.get("short_name", "")
+    texts = [text.rstrip(")") for text in _BEFORE_REMARK.split(name, maxsplit=1)[1:]]
+    person = entry.values.get("name", "")
+    position = entry.values.get("position", "")
+    has_title = JOB_TITLE.search(position) if person else JOB_TITLE.match(position)
+    if not has_title or "(" in position:
+        texts.append(position)
+    has_details = entry.values.keys() & {"position", "phone", "email"}
+    if not (has_details or "." in person or is_surely_person(person)):
+        texts.append(person)
+    return texts
+
+
+def _may_be_status(text: str) -> bool:
+    """Return False for a place, a link, and a mistyped address or number."""
+    if _YES_OR_NO.fullmatch(text):
+        return True
+    if is_placeholder(text) or shapes.looks_like_place(text) or _STREET.search(text):
+        return False
+    words = ASIDE.sub("", text).split()
+    return any(_WORD.search(word) and not MISTYPED_CONTACT.search(word) for word in words)
