@@ -14,6 +14,7 @@ from bot.lib.parsing.text import has_letters
 from bot.plugins.spreadsheet_import.reading.sheets import Row
 from bot.plugins.spreadsheet_import.repairs import is_placeholder
 from bot.plugins.spreadsheet_import.vocabulary import (
+    ADJECTIVE_ENDING,
     MEMBER_WORDS,
     STATUS_WORDS,
     SUBHEADINGS,
@@ -29,7 +30,7 @@ _STATUS_PART = re.compile(
     rf"(?:\)|(?=[,;|\t]|$| {_CONTACT}))",
     re.IGNORECASE,
 )
-_LAST_WORDS = re.compile(rf"(\S+ \S.*?)(?<![ыио]й) ({STATUS_WORDS}|{MEMBER_WORDS})")
+_LAST_WORDS = re.compile(rf"(\S+ \S.*?)(?<!{ADJECTIVE_ENDING}) ({STATUS_WORDS}|{MEMBER_WORDS})")
 """A name and a status in lower case. After an adjective it is the name's: «ООО Тайный участник»."""
 _SUBHEADING = re.compile(
     rf"(?:[IVX\d.]+[.) ] ?)?(?:{SUBHEADINGS}|{STATUS_WORDS})\b|.*:$", re.IGNORECASE

@@ -65,6 +65,8 @@ STATUS_WORDS = (
 """A pattern for the words that speak of an organisation's vote or membership wherever they are."""
 MEMBER_WORDS = "(?:участник|член)(?: кластера)?|participant|(?:full |voting )?member"
 """A pattern for the words that are a status only if they stand alone: "participant", "member"."""
+ADJECTIVE_ENDING = "[ыио]й"
+"""A pattern for the last two letters of a masculine adjective."""
 
 VOTING_SYNONYMS = (
     *("да", "голосует", "голосующий", "участник", "участник кластера", "член", "член кластера"),
