@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import sqlite3
 import sys
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import fields, is_dataclass
 from datetime import UTC, date, datetime, timedelta
@@ -63,11 +63,40 @@ class Sql:
         self.commit_callbacks: list[Callable[[], None]] = []
         """What `Database` calls after the commit. A rollback, also to a savepoint, drops them."""
         self._rollback_count = 0
+        self._loaded: dict[Hashable, Any] | None = None
+        """The results of `load_once` at `_loaded_revision`; None outside a unit of work."""
+        self._loaded_revision = 0
 
     @property
     def revision(self) -> int:
         """A number that grows whenever this connection changes a row or undoes a savepoint."""
         return self._connection.total_changes + self._rollback_count
+
+    @contextmanager
+    def unit_of_work(self) -> Iterator[None]:
+        """Let `load_once` keep results within the block, which must lie inside one transaction."""
+        self._loaded = {}
+        try:
+            yield
+        finally:
+            self._loaded = None
+
+    def load_once(self, key: Hashable, load: Callable[[], T]) -> T:
+        """Return the result of `load`, kept until the unit of work writes, rolls back or ends.
+
+        A unit may serve several people, so the result must depend only on the key and the stored
+        data. All callers get the same object, and must not change it.
+        """
+        if self._loaded is None:
+            return load()
+        if self._loaded_revision != self.revision:
+            self._loaded = {}
+            self._loaded_revision = self.revision
+        loaded = self._loaded  # if `load` writes, its result is dropped with this dictionary
+        if key not in loaded:
+            loaded[key] = load()
+        result: T = loaded[key]
+        return result
 
     def _execute(self, name: str, params: dict[str, object]) -> Cursor:
         return self._connection.execute(self._queries[name], params)

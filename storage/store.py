@@ -116,6 +116,7 @@ class Store:
     def __init__(self, sql: Sql) -> None:
         self.sql = sql
         self.savepoint = sql.savepoint
+        self.load_once = sql.load_once
 
     def use(self, repository_class: Callable[[Sql], R]) -> R:
         """Return a plug-in's repository, bound to this connection."""
