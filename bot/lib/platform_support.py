@@ -47,6 +47,28 @@ def prepare_process() -> None:
             os.environ.setdefault("SSL_CERT_FILE", certifi.where())
 
 
+def enable_tcp_probes(
+    tcp_socket: socket.socket, interval_seconds: int, timeout_seconds: int
+) -> bool:
+    """Have the system probe a quiet connection, and end it if the peer acknowledges nothing.
+
+    Returns False, and nothing is probed, if the system lacks an option or refuses it. Only Linux
+    has TCP_USER_TIMEOUT. Source: tcp(7).
+    """
+    options = {
+        "TCP_KEEPIDLE": interval_seconds,
+        "TCP_KEEPINTVL": interval_seconds,
+        "TCP_USER_TIMEOUT": 1000 * timeout_seconds,
+    }
+    try:
+        for name, value in options.items():
+            tcp_socket.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
+        tcp_socket.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    except (AttributeError, OSError):
+        return False
+    return True
+
+
 if sys.platform != "win32":
     import fcntl
     import resource

@@ -16,6 +16,7 @@ PRODUCT_TIMEOUTS = (
     "bot.channels.email.smtp.IDLE_TIMEOUT_SECONDS",
     "bot.channels.email.smtp.SMTP_TIMEOUT_SECONDS",
     "bot.channels.telegram.command_menus.MENU_TIMEOUT_SECONDS",
+    "bot.channels.telegram.dropped_connections.SILENCE_TIMEOUT_SECONDS",
     "bot.channels.telegram.edit_locks.REFRESH_WAIT_SECONDS",
     "bot.channels.telegram.live_cards.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.channels.telegram.replies.UPLOAD_STATUS_DELAY_SECONDS",

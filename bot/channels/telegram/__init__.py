@@ -6,8 +6,8 @@
   cards current, taking turns with replies through `edit_locks`. After a reply, `command_menus`
   sets the chat's commands if they have changed.
 * Making calls: `sender`, with `message_layout`, `local_links`, `fallbacks`, `attachments`,
-  `chart_photos` and `upload_cache`. Below it are `client`, `request` and `connections`, and
-  `failures` says what an error means.
+  `chart_photos` and `upload_cache`. Below it are `client`, `request` and `connections`.
+  `dropped_connections` notices a dead line, and `failures` says what an error means.
 * `startup` checks the token and sets the webhook and the bot's profile.
 
 python-telegram-bot is used only as the API client. Even if its `Updater` is made to wait for the

@@ -20,7 +20,12 @@ import aiohttp_socks
 from telegram.error import NetworkError
 from telegram.request import BaseRequest, RequestData
 
-from bot.channels.telegram.failures import NotSentError
+from bot.channels.telegram.dropped_connections import (
+    DirectConnector,
+    ProbingConnector,
+    RenewableConnector,
+)
+from bot.channels.telegram.failures import NotSentError, PollDroppedError
 from bot.lib.http_client import load_certificates
 
 KEEPALIVE_SECONDS = 20.0
@@ -37,6 +42,10 @@ _UNSAFE_IN_FILE_NAME = re.compile(r'["%\x00-\x1f\x7f]')
 
 class _ConnectionFailedError(Exception):
     """A connection could not be made or has ended. The text is safe to log."""
+
+
+class _SocketFailedError(_ConnectionFailedError):
+    """The system has reported an error, as opposed to the server closing the connection."""
 
 
 class _SocksCredential(str):
@@ -77,8 +86,11 @@ class _Progress:
 class ConnectionPool:
     """Connections that are direct, or go through an HTTP, HTTPS or SOCKS5 proxy."""
 
-    def __init__(self, max_connections: int, proxy_url: str) -> None:
+    def __init__(
+        self, max_connections: int, proxy_url: str, direct_connector: DirectConnector
+    ) -> None:
         """Prepare the pool. `proxy_url` is "" for none; proxies in the environment are ignored."""
+        self._direct_connector = direct_connector
         self._max_connections = max_connections
         self._proxy = urlsplit(proxy_url)
         self._ssl_context = load_certificates()
@@ -93,7 +105,8 @@ class ConnectionPool:
 
         Raises:
             NotSentError: If it failed before anything was sent to the server.
-            NetworkError: If it failed later.
+            PollDroppedError: If a connection that was being probed broke later.
+            NetworkError: If it failed later in another way.
         """
         if self.is_closed:
             raise NotSentError("cannot connect (the client is closed)")
@@ -103,9 +116,21 @@ class ConnectionPool:
                 return await self._exchange(method, url, data, progress)
         except Exception as error:  # noqa: BLE001 - only the progress decides the outcome
             reason = _describe(error)
-        if progress.is_sent:
-            raise NetworkError(f"no answer ({reason})")
-        raise NotSentError(f"cannot connect ({reason})")
+            is_broken = isinstance(error, _SocketFailedError | aiohttp.ClientPayloadError)
+        if not progress.is_sent:
+            raise NotSentError(f"cannot connect ({reason})")
+        if is_broken and self._is_probing():
+            raise PollDroppedError(f"no answer ({reason})")
+        raise NetworkError(f"no answer ({reason})")
+
+    def retire_connections(self) -> None:
+        """Make further calls on new connections."""
+        if self._session and isinstance(self._session.connector, RenewableConnector):
+            self._session.connector.retire_connections()
+
+    def _is_probing(self) -> bool:
+        connector = self._session.connector if self._session else None
+        return isinstance(connector, ProbingConnector) and connector.is_probing
 
     async def close(self) -> None:
         self.is_closed = True
@@ -149,6 +174,8 @@ class ConnectionPool:
             "keepalive_timeout": KEEPALIVE_SECONDS,
             "ssl": self._ssl_context,
         }
+        if not self._proxy.scheme:
+            return self._direct_connector(**options)
         if self._proxy.scheme not in _SOCKS_SCHEMES:
             return aiohttp.TCPConnector(**options)
         return aiohttp_socks.ProxyConnector(
@@ -200,7 +227,9 @@ async def _forbid_resending(
     """Hide from aiohttp the errors after which it would silently repeat a GET request."""
     try:
         return await send(request)
-    except (aiohttp.ClientOSError, aiohttp.ServerDisconnectedError) as error:
+    except aiohttp.ClientOSError as error:
+        raise _SocketFailedError(_describe(error)) from None
+    except aiohttp.ServerDisconnectedError as error:
         raise _ConnectionFailedError(_describe(error)) from None
 
 

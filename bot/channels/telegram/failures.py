@@ -38,6 +38,10 @@ class NotSentError(NetworkError):
     """Telegram has certainly not received the call."""
 
 
+class PollDroppedError(NetworkError):
+    """The line has dropped a poll's connection, and so probably the other connections too."""
+
+
 _OUTCOMES_BY_ERROR_TYPE: tuple[tuple[type[BaseException], SendOutcome], ...] = (
     (NotSentError, SendOutcome.NOT_SENT),
     (Forbidden, SendOutcome.RECIPIENT_GONE),

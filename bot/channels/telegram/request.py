@@ -17,6 +17,11 @@ from telegram.request import BaseRequest, RequestData
 
 from bot.channels.telegram.connections import ConnectionPool, Timeouts
 from bot.channels.telegram.decode import Json, load_first_update
+from bot.channels.telegram.dropped_connections import (
+    DirectConnector,
+    ProbingConnector,
+    RenewableConnector,
+)
 from bot.channels.telegram.failures import NotSentError, clamp_retry_after
 
 CONNECT_TIMEOUT_SECONDS = 10.0
@@ -36,8 +41,10 @@ _EDIT_DONE = b'{"ok": true, "result": true}'
 class BotApiRequest(BaseRequest):
     """Makes the library's calls, and lets it see only Telegram's own answers."""
 
+    _direct_connector: DirectConnector = RenewableConnector
+
     def __init__(self, max_connections: int, proxy_url: str) -> None:
-        self._pool = ConnectionPool(max_connections, proxy_url)
+        self._pool = ConnectionPool(max_connections, proxy_url, self._direct_connector)
 
     @property
     def read_timeout(self) -> float:
@@ -49,6 +56,10 @@ class BotApiRequest(BaseRequest):
 
     async def shutdown(self) -> None:
         await self._pool.close()
+
+    def retire_connections(self) -> None:
+        """Make further calls on new connections."""
+        self._pool.retire_connections()
 
     async def do_request(
         self,
@@ -97,6 +108,8 @@ class BotApiRequest(BaseRequest):
 
 class UpdatesRequest(BotApiRequest):
     """The pool for getUpdates, where one update that Python cannot load must not block the rest."""
+
+    _direct_connector = ProbingConnector
 
     @staticmethod
     def parse_json_payload(payload: bytes) -> Json:

@@ -28,8 +28,6 @@ CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
 WEBHOOK_CHECK_SECONDS = 30.0
 RENAME_CHECK_SECONDS = 10.0
-WARM_CONNECTIONS = 3
-"""A reply makes two calls at once, and background work may be making another."""
 WARM_INTERVAL_SECONDS = KEEPALIVE_SECONDS - 5
 DEFAULT_MENU_SCOPE = BotCommandScopeAllPrivateChats()
 UNAUTHORISED_HINT = (
@@ -265,14 +263,9 @@ class BotProfile:
 
 
 async def keep_connections_warm(sender: TelegramSender, stop: asyncio.Event) -> None:
-    """Keep connections open until `stop`, since a new one costs a reply two more round trips.
-
-    Simultaneous calls take a connection each. Their failures are ignored, because polling or the
-    check of the webhook reports an outage.
-    """
+    """Keep connections open until `stop`, since a new one costs a reply two more round trips."""
     while not stop.is_set():
-        calls = [sender.call_api(BotApiClient.get_me) for _ in range(WARM_CONNECTIONS)]
-        await asyncio.gather(*calls, return_exceptions=True)
+        await sender.call_api(BotApiClient.warm_connections)
         await wait_for_event(stop, WARM_INTERVAL_SECONDS)
 
 

@@ -89,7 +89,7 @@ async def test_press_beside_a_notice_needs_no_new_connection(
 async def test_warming_goes_on_after_a_failure(
     server: StubHttpServer, sender: TelegramSender
 ) -> None:
-    server.responses += [None] * 2 * startup.WARM_CONNECTIONS
+    server.responses += [None] * 2 * client.WARM_CONNECTIONS
     await stay_idle(sender, Clock(), 2 * startup.WARM_INTERVAL_SECONDS)
     assert not server.responses
 

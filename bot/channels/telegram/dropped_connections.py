@@ -1,0 +1,75 @@
+"""Finds out within seconds that the line has silently dropped its connections.
+
+A long poll is silent anyway, so the system probes its connection and ends it if the probes go
+unanswered. The client then distrusts the connections of the other calls, and polls again.
+
+Only polls are probed, because only they can be repeated without harm: a message whose connection
+was ended by mistake would be sent twice.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+from weakref import WeakSet
+
+from aiohttp import ClientRequest, ClientTimeout, TCPConnector
+from aiohttp.connector import Connection
+from aiohttp.tracing import Trace
+
+from bot.lib.platform_support import enable_tcp_probes
+
+PROBE_INTERVAL_SECONDS = 1
+SILENCE_TIMEOUT_SECONDS = 4
+"""Allows three probes. With two, a line that loses 5 % ends a sound poll every few minutes."""
+
+
+class ProbingConnector(TCPConnector):
+    """The direct connections of polls, which the system ends when the server falls silent."""
+
+    is_probing = False
+    """Whether the system has agreed to probe the latest connection."""
+
+    async def connect(
+        self,
+        req: ClientRequest,
+        traces: list[Trace],
+        timeout: ClientTimeout,  # noqa: ASYNC109 - aiohttp's signature
+    ) -> Connection:
+        """Start probing only after the handshakes, which may take longer on a bad line."""
+        connection = await super().connect(req, traces, timeout)
+        transport = connection.transport
+        tcp_socket = transport.get_extra_info("socket") if transport else None
+        self.is_probing = tcp_socket is not None and enable_tcp_probes(
+            tcp_socket, PROBE_INTERVAL_SECONDS, SILENCE_TIMEOUT_SECONDS
+        )
+        return connection
+
+
+class RenewableConnector(TCPConnector):
+    """The direct connections of other calls, which can be replaced without disturbing a call."""
+
+    def __init__(self, **options: Any) -> None:  # noqa: ANN401 - those of aiohttp
+        super().__init__(**options)
+        self._used: WeakSet[object] = WeakSet()
+        self._retired: WeakSet[object] = WeakSet()
+
+    def retire_connections(self) -> None:
+        """Give none of the present connections to another call. Calls in progress go on."""
+        self._retired.update(self._used)
+
+    async def connect(
+        self,
+        req: ClientRequest,
+        traces: list[Trace],
+        timeout: ClientTimeout,  # noqa: ASYNC109 - aiohttp's signature
+    ) -> Connection:
+        """Return an idle connection that is not retired, or else a new one."""
+        connection = await super().connect(req, traces, timeout)
+        while connection.protocol in self._retired:
+            connection.close()
+            connection = await super().connect(req, traces, timeout)
+        self._used.add(connection.protocol)
+        return connection
+
+
+DirectConnector = type[ProbingConnector] | type[RenewableConnector]
