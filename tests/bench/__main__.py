@@ -25,6 +25,7 @@ from tests.bench import (
     groups,
     hostile,
     line,
+    packet_loss,
     pages,
     reading,
     recovery,
@@ -41,6 +42,8 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 BENCHMARKS = {
     "line.reply": line.measure_reply,
     "line.crowd": line.measure_crowd,
+    "line.drop": packet_loss.measure_drop,
+    "line.lossy": packet_loss.measure_lossy,
     "start": startup.measure,
     "vote.throughput": votes.measure_throughput,
     "vote.growth": votes.measure_growth,

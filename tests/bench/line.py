@@ -37,7 +37,7 @@ Bots = Sequence[tuple[StubApi, StubApi]]
 
 
 async def measure_reply(effort: Effort) -> list[Result]:
-    cases = itertools.product(QUIET_SECONDS, [("press", cast_vote), ("text", _ask_question)])
+    cases = itertools.product(QUIET_SECONDS, [("press", cast_vote), ("text", ask_question)])
     results = []
     async with _run_bots(effort, expected_votes=len(QUIET_SECONDS)) as bots:
         for member, (seconds, (kind, act)) in enumerate(cases, FIRST_MEMBER):
@@ -73,7 +73,7 @@ async def _take_turns(bots: Bots, act: Callable[[StubApi], Awaitable[float]]) ->
     return [(await measure(ours), await measure(echo)) for ours, echo in bots]
 
 
-async def _ask_question(api: StubApi, organisation_id: int) -> float:
+async def ask_question(api: StubApi, organisation_id: int) -> float:
     """Type a text; return the milliseconds until the next message in that chat."""
     account = account_of(organisation_id)
     started_at = time.perf_counter()
@@ -107,7 +107,7 @@ async def _run_bots(effort: Effort, *, expected_votes: int) -> AsyncIterator[Bot
             ours = await stack.enter_async_context(_run_behind_line(folder, VECHE))
             echo = await stack.enter_async_context(_run_behind_line(folder, BASELINES[ECHO]))
             bots.append((ours, echo))
-        for warm_up in (cast_vote, _ask_question):  # `start.first_press` measures a first use
+        for warm_up in (cast_vote, ask_question):  # `start.first_press` measures a first use
             await _take_turns(bots, partial(warm_up, organisation_id=ORGANISATIONS))
         yield bots
         for folder in folders:

@@ -12,6 +12,7 @@ import sys
 import pytest
 
 from tests.bench.__main__ import BENCHMARKS
+from tests.bench.packet_line import NO_NAMESPACES
 from tests.support.paths import ROOT
 
 ON_EVERY_CHANGE = "broadcast.unlimited"
@@ -26,6 +27,8 @@ NAME_AND_GOAL = re.compile(r"^\| `([\w.]+)` \| (none|[≤≥][^|]+) \|", re.MULT
 def test_benchmark_runs_and_has_its_documented_goal(name: str) -> None:
     command = [sys.executable, "-m", "tests.bench", "--quick", name]
     run = subprocess.run(command, cwd=ROOT, capture_output=True, encoding="utf-8", check=False)
+    if NO_NAMESPACES in run.stderr:  # as in a container
+        pytest.skip(NO_NAMESPACES)
     assert run.returncode == 0, run.stderr
 
     document = (ROOT / "docs" / "benchmarks.md").read_text(encoding="utf-8")
