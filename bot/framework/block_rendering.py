@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 from zlib import crc32
@@ -49,6 +49,7 @@ from bot.framework.screen import (
 )
 from bot.lib.charts.chart import Chart
 from bot.lib.initials import organisation_initials, person_initials
+from bot.lib.plain_dataclasses import replace
 from bot.lib.vocabulary.dates import TABLE_DATE_PATTERNS
 
 _AVATAR_HUES = 4

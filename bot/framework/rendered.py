@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import takewhile
 from typing import Any, Literal, NamedTuple
 
@@ -17,6 +17,7 @@ from bot.framework.callbacks import mark_permanent
 from bot.framework.screen import ButtonKind, Look, Placement
 from bot.lib.charts.chart import Chart
 from bot.lib.charts.stored import load_chart
+from bot.lib.plain_dataclasses import replace
 
 _dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
 """Writes a dataclass as an object, and a named tuple as an array."""

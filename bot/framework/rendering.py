@@ -6,7 +6,7 @@ Views return whole lists and all their buttons. For a chat, `chat_layout` does t
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
@@ -30,6 +30,7 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.text import join_filled
 from bot.lib.parsing.text_folding import fold_case
+from bot.lib.plain_dataclasses import replace
 
 _DEFAULT_ROWS_PER_PAGE = 25
 

@@ -13,12 +13,13 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from bot.framework.callbacks import Callback, make_stamp, read_stamp
 from bot.framework.policies import ObjectIds, object_ids
 from bot.framework.rendering import Renderer
+from bot.lib.plain_dataclasses import replace
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:

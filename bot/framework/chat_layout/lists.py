@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from operator import attrgetter
 
 from bot.framework.block_text import bold, list_row_details, row_text, row_title
 from bot.framework.chat_layout.keyboard import fill_rows, number_grid
 from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow
 from bot.framework.screen import Look
+from bot.lib.plain_dataclasses import replace
 
 MAX_ITEMS_WITH_BUTTONS = 30
 """For a list without pages. Telegram takes no more than 100 buttons."""

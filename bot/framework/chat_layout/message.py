@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import Any
 
 from bot.framework.block_rendering import BlockRenderer
@@ -30,6 +29,7 @@ from bot.framework.screen import (
     Table,
     Text,
 )
+from bot.lib.plain_dataclasses import replace
 
 _MAX_ROWS_UNDER_MORE = 8
 _FIRST_SENTENCE = re.compile(r"^[^<\n]*?[^\s<]{3}[.?!](?=\s|$)")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from itertools import groupby, product
 from math import ceil
 from operator import itemgetter
@@ -13,6 +12,7 @@ from bot.framework.block_rendering import BlockRenderer
 from bot.framework.chat_layout.lists import has_buttons
 from bot.framework.rendered import RenderedBlock, RenderedRow
 from bot.framework.screen import Look, Table
+from bot.lib.plain_dataclasses import replace
 
 MAX_ITEMS_PER_PAGE = 10
 MAX_HALL_ITEMS_PER_PAGE = 30

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from bot.framework.block_text import bold, figure_text, list_lines
 from bot.framework.chat_layout.lists import has_buttons, list_text
@@ -11,6 +11,7 @@ from bot.framework.i18n import escape_user_text, html_to_plain_text
 from bot.framework.rendered import RenderedBlock, RenderedButton
 from bot.framework.screen import Look, Placement
 from bot.lib.parsing.text import join_filled
+from bot.lib.plain_dataclasses import replace
 
 BAR_CHARS = 8
 """The length of a bar that is drawn with characters."""

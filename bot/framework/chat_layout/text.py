@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import replace
 from itertools import groupby
 from operator import attrgetter
 
 from bot.framework.chat_layout.paragraphs import Paragraph
 from bot.framework.screen import Placement
+from bot.lib.plain_dataclasses import replace
 from bot.lib.vocabulary.typography import WORDS_BEFORE_NO_BREAK_SPACE
 
 _QUOTATION_TAG = re.compile(r"</?blockquote[^>]*>")

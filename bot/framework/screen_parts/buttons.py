@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import StrEnum
 
 from bot.framework.callbacks import Callback, LongJob
 from bot.framework.screen_parts.values import (
     Text,
 )
+from bot.lib.plain_dataclasses import replace
 
 
 class ButtonKind(StrEnum):

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import Any
 
 from bot.framework.callbacks import Callback
@@ -31,6 +32,7 @@ from bot.framework.screen_parts.values import (
     by_channel,
     lines,
 )
+from bot.lib.plain_dataclasses import replace
 from bot.lib.refusal import Refusal
 
 
@@ -185,7 +187,7 @@ class Screen:
         blocks: list[Block] = []
         for block in self.blocks:
             if isinstance(block, Options):
-                blocks.append(replace(block, **changes))
+                blocks.append(dataclasses.replace(block, **changes))
             else:
                 blocks.append(block)
         return replace(self, blocks=tuple(blocks))
@@ -338,7 +340,7 @@ def _keep_buttons(blocks: Sequence[Block], is_kept: Callable[[Button], bool]) ->
             filters = [button for button in kept if button not in block.links]
             yield replace(block, filters=filters, links=links)
         elif isinstance(block, Callout) or (isinstance(block, Options) and kept):
-            yield replace(block, buttons=kept)
+            yield dataclasses.replace(block, buttons=kept)  # forgets `Options.actions`
 
 
 def screen(
