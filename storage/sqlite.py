@@ -120,22 +120,33 @@ class SqliteDatabase(Database):
         self._read_started_at = 0.0
 
     async def transaction(self, unit: Callable[[Store], T], *, is_quiet: bool = False) -> T:
-        """Run a transaction as `Database` does; after a large one, checkpoint in the background.
+        """Run a transaction as `Database` does; after a large one, start a checkpoint.
 
         SQLite's own checkpoint is part of whichever commit fills the log. If that had to copy a
-        broadcast's megabytes to the database file, all other transactions would wait for it.
-
-        With an older SQLite they do wait: there a checkpoint that meets another connection's commit
-        can damage the file. Source: https://sqlite.org/wal.html#the_wal_reset_bug
+        broadcast's megabytes to the database file, it would stop the votes some seconds into the
+        broadcast, when people begin to answer.
         """
         count_before = self.change_count
         result = await super().transaction(unit, is_quiet=is_quiet)
         is_large = self.change_count - count_before >= _LARGE_TRANSACTION_ROWS
         is_running = self._background_checkpoint and not self._background_checkpoint.done()
-        if is_large and not is_running and _has_wal_reset_fix(sqlite3.sqlite_version_info):
-            checkpoint = run_in_thread(_checkpoint_passively, self._path)
-            self._background_checkpoint = asyncio.create_task(checkpoint)
+        if is_large and not is_running:
+            self._background_checkpoint = asyncio.create_task(self._copy_log())
         return result
+
+    async def _copy_log(self) -> None:
+        """Checkpoint beside the writer or, with an older SQLite, as the writer's next job.
+
+        There a checkpoint that meets another connection's commit can damage the file.
+        Source: https://sqlite.org/wal.html#the_wal_reset_bug
+
+        If it fails, the writer's next automatic checkpoint does the work.
+        """
+        with suppress(sqlite3.Error):
+            if _has_wal_reset_fix(sqlite3.sqlite_version_info):
+                await run_in_thread(_checkpoint_on_own_connection, self._path)
+            else:
+                await self._call(self._writer, partial(_checkpoint_passively, self._writer.raw))
 
     async def _wait_for_background_checkpoint(self) -> None:
         if self._background_checkpoint:
@@ -237,14 +248,15 @@ def _has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
     return version >= (3, 51, 3)
 
 
-def _checkpoint_passively(path: Path) -> None:
-    """Copy the log to the database file on a connection of its own, which blocks no other.
-
-    If that fails, the writer's next automatic checkpoint does the work.
-    """
+def _checkpoint_on_own_connection(path: Path) -> None:
     uri = f"{path.as_uri()}?mode=rw"  # never creates the file
-    with suppress(sqlite3.Error), closing(sqlite3.connect(uri, uri=True)) as connection:
-        connection.execute("PRAGMA wal_checkpoint(PASSIVE)")
+    with closing(sqlite3.connect(uri, uri=True)) as connection:
+        _checkpoint_passively(connection)
+
+
+def _checkpoint_passively(connection: sqlite3.Connection) -> None:
+    """Copy the log to the database file, without waiting for another connection or blocking it."""
+    connection.execute("PRAGMA wal_checkpoint(PASSIVE)").close()
 
 
 async def open_database(

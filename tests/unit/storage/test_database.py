@@ -8,6 +8,7 @@ import sqlite3
 import threading
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from unittest.mock import Mock
 
 import pytest
 
@@ -332,6 +333,8 @@ async def test_second_connection_checkpoints_a_large_transaction_only_where_that
     db: DatabaseHarness, monkeypatch, version, is_safe
 ):
     monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
+    connect = Mock(wraps=sqlite3.connect)
+    monkeypatch.setattr(sqlite3, "connect", connect)
 
     def write_many(store: Store) -> None:
         for number in range(1000):
@@ -341,7 +344,8 @@ async def test_second_connection_checkpoints_a_large_transaction_only_where_that
     await db.run(write_many)
     await db.database._wait_for_background_checkpoint()
 
-    assert (db.path.stat().st_size > size_before) is is_safe
+    assert db.path.stat().st_size > size_before
+    assert connect.called is is_safe
     assert await count_verified_entries(db) == 1000
 
 
