@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import asdict, astuple, replace
 from datetime import datetime
+from functools import partial
 from operator import itemgetter
 from typing import Any
 
@@ -252,7 +253,12 @@ class VoteRepository(Repository):
 
         That is enough to check a new vote. Never count such a box: most votes are missing from it.
         """
-        params = {"ballot_id": ballot_id, "ids": json.dumps(list(ids))}
+        arguments = (ballot_id, json.dumps(list(ids)), person_id)
+        load = partial(self._load_part, *arguments)
+        return self._sql.load_once(("part of a box", *arguments), load)
+
+    def _load_part(self, ballot_id: int, encoded_ids: str, person_id: int) -> BallotBox:
+        params = {"ballot_id": ballot_id, "ids": encoded_ids}
         roll = self._sql.list_by_name("list_part_of_ballot_roll", _to_roll_entry, **params)
         votes = self._sql.list_of("list_part_of_votes", Vote, person_id=person_id, **params)
         return BallotBox(tuple(roll), {vote.organisation_id: vote for vote in votes})
@@ -389,4 +395,7 @@ class VoteRepository(Repository):
         return [(row["ballot_id"], row["listing_id"]) for row in rows]
 
     def has_been_organiser(self, person_id: int, *, since: datetime) -> bool:
-        return bool(self._sql.value("has_been_organiser_since", person_id=person_id, at=since))
+        def load() -> object:
+            return self._sql.value("has_been_organiser_since", person_id=person_id, at=since)
+
+        return bool(self._sql.load_once(("has been organiser", person_id, since), load))

@@ -58,7 +58,10 @@ class MeetingRepository(Repository):
         return self._sql.find("find_meeting", meeting_from_row, id=meeting_id)
 
     def get(self, meeting_id: int) -> Meeting:
-        return self._sql.get("find_meeting", meeting_from_row, "button-expired", id=meeting_id)
+        def load() -> Meeting:
+            return self._sql.get("find_meeting", meeting_from_row, "button-expired", id=meeting_id)
+
+        return self._sql.load_once(("meeting", meeting_id), load)
 
     def list_all(self, *, is_remote: bool) -> list[Meeting]:
         """Return the meetings, or with `is_remote` the absentee votes, the latest start first."""

@@ -284,3 +284,9 @@ ALTER TABLE account_messages ADD COLUMN uncertain_attempts BIGINT NOT NULL DEFAU
 
 CREATE INDEX outbox_refused_emails ON outbox (person_id, id)
 WHERE reason IN ('mailbox full', 'deferred', 'doubtful', 'refused', 'unconfirmed', 'bounced');
+
+-- =============================================================================
+-- An answer finds the cards with progress without reading everybody's
+-- =============================================================================
+
+CREATE INDEX cards_live ON cards (subject_type, subject_id) WHERE is_live = 1;

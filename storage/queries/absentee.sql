@@ -52,15 +52,16 @@ HAVING max(CASE WHEN r.is_left_out = 0 AND b.cancel_reason IS NULL AND l.role <>
 
 -- name: mark_absentee_responses!
 -- Mark as answered each organisation in the JSON array :ids that has voted on every question on which it has a vote.
--- Full scan: reads the subquery, which has one row for each such organisation.
+-- The joins begin with :ids, or SQLite would read the whole roll for each vote.
+-- Full scan: reads its JSON parameter and the subquery, which has one row for each such organisation.
 UPDATE responses SET answered_at = done.answered_at, answered_by = done.person_id, is_entered = done.is_entered
 FROM (
     SELECT r.organisation_id AS voter_id, max(v.at) AS answered_at, max(v.person_id) AS person_id,
         max(CASE WHEN v.source = 'entered' THEN 1 ELSE 0 END) AS is_entered
-    FROM ballots b
-    JOIN ballot_rolls r ON r.ballot_id = b.id AND r.is_left_out = 0
-    LEFT JOIN votes v ON v.ballot_id = b.id AND v.organisation_id = r.organisation_id
-    WHERE b.meeting_id = :id AND b.cancel_reason IS NULL AND r.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+    FROM json_each(:ids) AS voter CROSS JOIN ballots b CROSS JOIN ballot_rolls r
+    LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id
+    WHERE b.meeting_id = :id AND b.cancel_reason IS NULL
+        AND r.ballot_id = b.id AND r.organisation_id = CAST(voter.value AS BIGINT) AND r.is_left_out = 0
     GROUP BY r.organisation_id HAVING count(v.at) = count(*)
 ) AS done
 WHERE subject_type = :type AND subject_id = :id AND organisation_id = done.voter_id;

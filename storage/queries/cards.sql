@@ -48,10 +48,13 @@ WHERE subject_type = :subject_type AND subject_id = :subject_id AND page <> '';
 -- Ask for the cards that show these organisations' answers to be redrawn: their people's, and those with progress.
 -- A watched card needs no mark, and in a burst of answers the marks would outdate each drawing of it.
 UPDATE cards SET due_at = :now, version = version + 1
-WHERE subject_type = :subject_type AND subject_id = :subject_id AND is_watched = 0 AND (is_live = 1 OR person_id IN (
-    SELECT person_id FROM listings
-    WHERE ended_at IS NULL AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
-));
+WHERE is_watched = 0 AND id IN (
+    SELECT id FROM cards WHERE subject_type = :subject_type AND subject_id = :subject_id AND is_live = 1
+    UNION ALL
+    SELECT c.id FROM listings l CROSS JOIN cards c
+    WHERE l.ended_at IS NULL AND l.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+        AND c.subject_type = :subject_type AND c.subject_id = :subject_id AND c.person_id = l.person_id
+);
 
 -- name: mark_cards_of_records_stale!
 -- Ask for the cards of these records of one type to be redrawn.

@@ -34,8 +34,8 @@ QUERY_METHODS = {
 }
 QUERY_COMMENT = re.compile(r"^-- name: (\w+).*\n((?:--.*\n)*)", re.MULTILINE)
 FULL_SCAN_REASON = re.compile(r"^-- Full scan: \S", re.MULTILINE)
-SCANNED_ONLY_BY_OLDER_SQLITE = {"find_running_title", "mark_absentee_responses"}
-"""SQLite 3.40 scans their subqueries, so they give a reason that 3.54 does not need."""
+SCANNED_ONLY_BY_OLDER_SQLITE = {"find_running_title"}
+"""SQLite 3.40 scans its subquery, so it gives a reason that 3.54 does not need."""
 
 
 @cache
@@ -139,6 +139,17 @@ def test_full_scan_check_detects_an_unindexed_query(schema: sqlite3.Connection):
 
     assert plan == ["SCAN people", "USE TEMP B-TREE FOR ORDER BY"]
     assert is_full_scan(plan[0], stops_early=False)
+
+
+@pytest.mark.parametrize(
+    ("name", "key"),
+    [
+        ("mark_absentee_responses", "sqlite_autoindex_ballot_rolls_1 (ballot_id=? AND organis"),
+        ("mark_cards_of_organisations_stale", "subject_id=? AND person_id=?)"),
+    ],
+)
+def test_vote_finds_its_own_rows_without_reading_everybodys(name, key, schema: sqlite3.Connection):
+    assert key in "\n".join(query_plan(schema, sql_by_name()[name]))
 
 
 def test_queries_use_no_sqlite_specific_syntax():
