@@ -222,6 +222,8 @@ class Route:
     """Set if the page answers `Request.query`. The website's header then has a box for it."""
     command_place: CommandPlace | None = None
     """Set for a command."""
+    is_download: bool = False
+    """See `Routes.page`."""
 
     @property
     def read_only_handler(self) -> Handler:

@@ -352,6 +352,8 @@ class Request(Context):
     """What the user must agree to before this action is kept; see `require_agreement`."""
     query: str = ""
     """What was typed into the website's search box."""
+    download: Screen | None = None
+    """The screen with the file that the user asks for, if the read connection has just made it."""
     receipt_ids: list[int] = field(default_factory=list)
     """Outbox ids of the receipts queued by `queue_receipt` during this request."""
     checked_acting: dict[Callback, ActingFor] = field(default_factory=dict, init=False)

@@ -22,6 +22,7 @@ from bot.framework.feature import (
     DashboardSection,
     Feature,
     FormRoute,
+    Handler,
     JobHandler,
     JobType,
     MenuEntry,
@@ -111,6 +112,7 @@ class Routes:
         required_channel: str = "",
         allows_email_link: bool = False,
         authorise: Callable[..., object] | None = None,
+        is_download: bool = False,
     ) -> Callable[[H], H]:
         """Declare a handler that only shows something. Its button is a link on the web.
 
@@ -131,6 +133,8 @@ class Routes:
                 forwarded, so it must show no contacts, and be harmless to repeat.
             authorise: A further check of rights, which raises `Refusal`. It is for a button that
                 can name records of several types.
+            is_download: Whether it answers with a generated file. In a chat too it then runs on the
+                read connection, just before the update's transaction, so nobody's vote waits.
         """
         permission = self._or_default(permission)
         if menu:
@@ -143,11 +147,17 @@ class Routes:
             self._parts.append(Feature(dashboard=(section,)))
 
         def register(handler: H) -> H:
+            show = _bind(handler)
+            if is_download:
+                show = _unless_prepared(show)
             if command:
-                self.command(command, place=command_place, permission=permission)(handler)
+                command_route = Route(
+                    command, show, permission, command_place=command_place, is_download=is_download
+                )
+                self._parts.append(Feature(routes=(command_route,)))
             route = Route(
                 callback_type,
-                _bind(handler),
+                show,
                 permission,
                 required_channel=required_channel,
                 path=path,
@@ -158,6 +168,7 @@ class Routes:
                 functions=(handler,),
                 allows_email_link=allows_email_link,
                 authorise=_bind_optional(authorise),
+                is_download=is_download,
             )
             self._parts.append(Feature(routes=(route,)))
             return handler
@@ -506,6 +517,16 @@ def _bind(function: Callable[..., T]) -> Callable[[Request, Callback], T]:
         return _call(function, request, callback)
 
     return bound
+
+
+def _unless_prepared(handler: Handler) -> Handler:
+    """Return a handler that answers with `Request.download`, if there is one."""
+
+    @wraps(handler)
+    def show(request: Request, trigger: Any) -> Screen:  # noqa: ANN401 - a callback or a command
+        return request.download or handler(request, trigger)
+
+    return show
 
 
 def _bind_optional(function: Callable[..., T] | None) -> Callable[[Request, Callback], T] | None:

@@ -8,6 +8,8 @@ from functools import cache, partial
 from itertools import combinations
 from typing import NamedTuple
 
+from cachetools import cached
+
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.counting.models import CountSummary
@@ -327,6 +329,8 @@ def _describe_votes(
 def export_votes(context: Context, language: Language) -> spreadsheet_writer.Table:
     """Build a row for each voter of each counted ballot, the latest first, unless by totals."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
+    # The same few choices and voters fill most of the rows.
+    translate_once = cached({}, key=repr)(translate)
     store = context.store
     rows = []
     for ballot_id in reversed(store.ballots.list_opened_ids()):
@@ -337,8 +341,8 @@ def export_votes(context: Context, language: Language) -> spreadsheet_writer.Tab
         box = store.votes.load_box(ballot)
         result = translate(Text.of("as-is", text=status_and_terms.status(ballot)))
         for line in _describe_votes(context, meeting, ballot, box):
-            vote = translate(line.vote)
-            source = translate(line.source) if line.source else ""
+            vote = translate_once(line.vote)
+            source = translate_once(line.source) if line.source else ""
             rows.append((str(ballot.id), ballot.question, result, line.organisation, vote, source))
     labels: list[Value] = [
         Text("table-vote-number"),

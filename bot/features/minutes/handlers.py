@@ -144,7 +144,12 @@ def _collect_draft(request: Request, meeting: Meeting) -> Content:
     return replace(content, chair=chair, secretary=secretary)
 
 
-@routes.page(callbacks.GetMinutesFile, permission=Permission.READ_MINUTES, allows_email_link=True)
+@routes.page(
+    callbacks.GetMinutesFile,
+    permission=Permission.READ_MINUTES,
+    allows_email_link=True,
+    is_download=True,
+)
 def get_file(request: Request, minutes: Meeting, number: int, language: Language) -> Screen:
     """Send an edition's Word file or, before the issue, a draft to those who run the meeting."""
     if runs_meeting(request, minutes) and not request.store.minutes.find_latest(minutes.id):
@@ -159,7 +164,7 @@ def get_stored_file(request: Request, minutes: Meeting, number: int, language: L
     return _file_screen(files.stored_file(request, edition, language))
 
 
-@routes.page(callbacks.GetExtract)
+@routes.page(callbacks.GetExtract, is_download=True)
 def get_extract(request: Request, agenda_item_id: int) -> Screen:
     edition = _get_edition(request, request.store.agenda.get(agenda_item_id).meeting_id)
     return _file_screen(files.extract_file(request, edition, agenda_item_id, request.language))

@@ -59,7 +59,7 @@ def show_exports(request: Request) -> Screen:
     )
 
 
-@routes.page(callbacks.DownloadExport)
+@routes.page(callbacks.DownloadExport, is_download=True)
 def download_export(request: Request, name: callbacks.ExportName) -> Screen:
     build_table = request.app.features.exports.get(name)
     if build_table is None:

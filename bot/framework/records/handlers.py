@@ -105,9 +105,9 @@ routes.button(
     authorise=_may_read,
     allows_email_link=True,
 )(files.send_stored_file)
-routes.page(callbacks.GetGeneratedFile, authorise=_may_read, allows_email_link=True)(
-    files.show_generated_file
-)
+routes.page(
+    callbacks.GetGeneratedFile, authorise=_may_read, allows_email_link=True, is_download=True
+)(files.show_generated_file)
 
 # Jobs
 routes.job(

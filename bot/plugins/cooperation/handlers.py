@@ -295,7 +295,7 @@ def show_connectedness(request: Request) -> Screen:
     return screen(*blocks, buttons=buttons, source=callbacks.ShowConnectedness())
 
 
-@routes.page(callbacks.DownloadLinkMatrix)
+@routes.page(callbacks.DownloadLinkMatrix, is_download=True)
 def download_matrix(request: Request) -> Screen:
     return export_file_screen(exports.matrix_table(request, request.language))
 

@@ -81,7 +81,7 @@ def show_gap(request: Request, gap: GapKind) -> Screen:
     return replace(views.gap_screen(gap, gaps_by_kind.get(gap)), is_checklist=True)
 
 
-@routes.page(callbacks.DownloadDossier, path="/dossier/archive")
+@routes.page(callbacks.DownloadDossier, path="/dossier/archive", is_download=True)
 def download_dossier(request: Request) -> Screen:
     contents = load_contents(request, request.language)
     file = LazyFile(file_name(contents.name, ".zip"), lambda: pack(contents).content)

@@ -113,7 +113,8 @@ class Dispatcher:
         with self._metrics.duration.time():
             try:
                 with self._metrics.errors.count_exceptions(Exception):
-                    process = partial(self._process, incoming=incoming)
+                    download = await self._prepare_download(incoming)
+                    process = partial(self._process, incoming=incoming, download=download)
                     return await self._commit(process, incoming, track_reply=track_reply)
             except DatabaseUnavailableError:
                 self._throttle.forgive(incoming.sender.address)
@@ -121,6 +122,30 @@ class Dispatcher:
             except Exception as error:  # noqa: BLE001 - any bug must end in an apology
                 apologise = partial(self._handle_error, incoming, error)
                 return await self._commit(apologise, incoming, track_reply=track_reply)
+
+    async def _prepare_download(self, incoming: IncomingUpdate) -> Screen | None:
+        """Return the screen with the file that an update asks for, made on the read connection.
+
+        The transaction checks the user's rights and limit again, and only then answers with it.
+        """
+        event = incoming.event
+        route = None
+        pressed_id = None
+        if isinstance(event, Command):
+            route = self._app.routes.get(event.name)
+        elif isinstance(event, ButtonPress):
+            callback = self._app.renderer.codec.find(event.data)
+            route = self._app.routes[type(callback)] if callback else None
+            pressed_id = event.message_id
+        if not (route and route.is_download):
+            return None
+        if not self._throttle.may_allow(incoming.sender.address, incoming.chat_id, pressed_id):
+            return None
+        response = await self.read_as(
+            incoming.sender,
+            lambda request: self._router.route(request, incoming, None, is_new=False),
+        )
+        return response if response and response.file else None
 
     async def _commit(
         self,
@@ -148,12 +173,16 @@ class Dispatcher:
             await self._database.truncate_wal()
         return reply
 
-    def _process(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
+    def _process(
+        self, store: Store, incoming: IncomingUpdate, download: Screen | None = None
+    ) -> Reply | None:
         if isinstance(incoming.event, GroupEvent):
             return self._process_group(store, incoming, incoming.event)
         now = self._now()
         is_new = store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now)
         request = self._build_request(store, incoming.sender, now)
+        if download:
+            request = replace(request, download=download)
         if isinstance(incoming.event, EmailReceived):
             if not is_new:
                 return None

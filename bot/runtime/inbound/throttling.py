@@ -62,6 +62,11 @@ class Throttle:
             return ThrottleDecision.WARN
         return ThrottleDecision.IGNORE
 
+    def may_allow(self, address: Address, chat_id: int, message_id: int | None) -> bool:
+        """Return whether there is a token, or a free press on that message. Uses up neither."""
+        with self._lock:
+            return self._buckets.allows(address) or (chat_id, message_id) in self._unpressed
+
     def is_flooding(self, address: Address) -> bool:
         """Return whether input should be dropped unread until the next token."""
         with self._lock:

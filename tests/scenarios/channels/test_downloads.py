@@ -1,4 +1,4 @@
-"""One press saves a file on the website, even without JavaScript."""
+"""One press saves a file on the website, even without JavaScript, and no file holds the writer."""
 
 from __future__ import annotations
 
@@ -9,12 +9,15 @@ import httpx
 from bot.channels.web import urls
 from bot.features.assembly import callbacks as assembly
 from bot.features.people import callbacks as people
+from bot.features.people import exports
+from bot.features.people.privacy import handlers as privacy_handlers
 from bot.framework.callbacks import Callback
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from tests.support.demo import open_demo
 from tests.support.labels import ru
+from tests.support.steps.records import file_names
 from tests.support.web_client import WebClient, find_saved_file, telegram_user_browser
 
 SECRETARY = 1001
@@ -56,3 +59,26 @@ async def test_every_file_is_saved_with_one_press(tmp_path) -> None:
         response = await browser.client.get("/c/mydata")
         assert ru("mydata-erase") in response.text
         assert "my-data.html" in await find_saved_file(browser, response)
+
+
+async def test_files_for_the_chat_are_read_on_the_read_connection(tmp_path, monkeypatch):
+    read_only_flags = []
+
+    def spy_on(module, name):
+        load = getattr(module, name)
+
+        def spy(request, *arguments: object):
+            read_only_flags.append(request.store.sql.read_only)
+            return load(request, *arguments)
+
+        monkeypatch.setattr(module, name, spy)
+
+    spy_on(privacy_handlers, "build_export")
+    spy_on(exports, "_list_participants")
+    async with open_demo(tmp_path) as world:
+        await world.says(SECRETARY, "/mydata")
+        assert file_names(world, SECRETARY)[-1] == "my-data.html"
+        await world.says(SECRETARY, "/participants")
+        await world.presses(SECRETARY, ru("directory-export"), ru("table-participants"))
+        assert file_names(world, SECRETARY)[-1].endswith(".xlsx")
+    assert read_only_flags == [True, True]

@@ -9,18 +9,20 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date
+from functools import partial
 from string import ascii_uppercase
 from typing import Any
 
 from bot.features.people.applications.forms import APPLICATION_FORM
 from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.framework.forms.text_keys import label_key
-from bot.framework.i18n import LANGUAGE_LABELS, Translator, restore_links
+from bot.framework.i18n import LANGUAGE_LABELS, Language, Translator, restore_links
 from bot.framework.phones import spell_out_extension
 from bot.framework.request import Request
-from bot.framework.screen import Text, TextFile, Value
+from bot.framework.screen import LazyFile, Text, Value
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.reports.html_page import PageSection, render_html_page
 from storage.people.privacy import AUTHORED_TABLES, list_references
@@ -50,41 +52,68 @@ _VALUE_LABELS: dict[str, dict[str, Text]] = {
 """The texts for stored values, by column and value."""
 
 
-def build_export(request: Request) -> TextFile:
+@dataclass
+class _OwnData:
+    """What the database holds about a person."""
+
+    rows: list[tuple[str, Mapping[str, Any]]] = field(default_factory=list)
+    """The rows that may be printed, each with its table."""
+    counts: Counter[str] = field(default_factory=Counter)
+    """How many other rows name them, by table."""
+    option_titles: dict[int, Sequence[str]] = field(default_factory=dict)
+    """By the id of each ballot in which they chose among options."""
+
+
+def build_export(request: Request) -> LazyFile:
     """Return an HTML page with the data of the user and of the accounts joined to theirs."""
     texts = request.app.renderer.translator
-    language = request.language
+    return LazyFile("my-data.html", partial(_render, _load(request), texts, request.language))
+
+
+def _load(request: Request) -> _OwnData:
+    privacy = request.store.privacy
+    accounts = privacy.list_accounts(request.actor.id)
+    ids = [account.id for account in accounts]
+    data = _OwnData()
+    for table, column in list_references():
+        data.counts.setdefault(table, 0)  # keeps the order of the tables
+        if column not in _OWN_ROW_COLUMNS or table in _COUNTED_TABLES:
+            data.counts[table] += privacy.count_rows(table, column, ids)
+        else:
+            data.rows += [(table, row) for row in privacy.list_rows(table, column, ids)]
+    for table in AUTHORED_TABLES:
+        data.rows += [(table, row) for row in privacy.list_authored(table, ids)]
+    data.counts["journal"] = sum(privacy.count_journal_entries(each.ref) for each in accounts)
+    for ballot_id in {row["ballot_id"] for _table, row in data.rows if _has_letters(row)}:
+        options = request.store.ballots.get(ballot_id).options
+        data.option_titles[ballot_id] = [option.title for option in options]
+    return data
+
+
+def _has_letters(row: Mapping[str, Any]) -> bool:
+    """Return whether a row is a vote whose choice has a letter for each chosen option."""
+    return str(row.get("choice")).isupper()
+
+
+def _render(data: _OwnData, texts: Translator, language: Language) -> bytes:
     sections = []
-    for table, paragraphs in _collect_paragraphs(request).items():
+    for table, paragraphs in _collect_paragraphs(data, texts).items():
         heading = texts.to_plain_text(_table_title(texts, table), language)
         markup = tuple(restore_links(texts.to_html(text, language)) for text in paragraphs)
         sections.append(PageSection(heading, markup))
     title = texts.to_plain_text(Text("data-title"), language)
-    return TextFile("my-data.html", render_html_page(title, sections, language=language))
+    return render_html_page(title, sections, language=language).encode()
 
 
-def _collect_paragraphs(request: Request) -> dict[str, list[Text]]:
+def _collect_paragraphs(data: _OwnData, texts: Translator) -> dict[str, list[Text]]:
     """Return the printed rows by table, and under "others" the counts of all the rest."""
-    privacy = request.store.privacy
-    texts = request.app.renderer.translator
-    accounts = privacy.list_accounts(request.actor.id)
-    ids = [account.id for account in accounts]
     paragraphs: dict[str, list[Text]] = {}
-    counts: Counter[str] = Counter()
-    for table, column in list_references():
-        if column not in _OWN_ROW_COLUMNS or table in _COUNTED_TABLES:
-            counts[table] += privacy.count_rows(table, column, ids)
-            continue
-        for row in privacy.list_rows(table, column, ids):
-            if lines := _describe(request, table, row):
-                paragraphs.setdefault(table, []).append(Text.of("lines", lines=lines))
-            else:
-                counts[table] += 1
-    for table in AUTHORED_TABLES:
-        for row in privacy.list_authored(table, ids):
-            lines = _describe(request, table, row)
+    counts = data.counts.copy()
+    for table, row in data.rows:
+        if lines := _describe(data, texts, table, row):
             paragraphs.setdefault(table, []).append(Text.of("lines", lines=lines))
-    counts["journal"] = sum(privacy.count_journal_entries(account.ref) for account in accounts)
+        else:
+            counts[table] += 1
     paragraphs["others"] = [
         Text.of("data-line", label=_table_title(texts, table), value=count)
         for table, count in counts.items()
@@ -97,7 +126,9 @@ def _table_title(texts: Translator, table: str) -> Text:
     return Text.of(texts.choose_key(f"data-table-{table}", "as-is"), text=table)
 
 
-def _describe(request: Request, table: str, row: Mapping[str, Any]) -> tuple[Text, ...]:
+def _describe(
+    data: _OwnData, texts: Translator, table: str, row: Mapping[str, Any]
+) -> tuple[Text, ...]:
     """Return a line for each column that has a value and a label."""
     if row.get("is_unverified"):  # a forger may have written it
         return ()
@@ -107,8 +138,8 @@ def _describe(request: Request, table: str, row: Mapping[str, Any]) -> tuple[Tex
             continue
         if column == "answers":
             lines += _describe_application(json.loads(value))
-        elif label := request.app.renderer.translator.choose_key(f"data-column-{column}", ""):
-            words = _in_words(request, row, column)
+        elif label := texts.choose_key(f"data-column-{column}", ""):
+            words = _in_words(data, row, column)
             lines.append(Text.of("data-line", label=Text(label), value=words))
     return tuple(lines)
 
@@ -122,7 +153,7 @@ def _describe_application(answers: Mapping[str, str]) -> list[Text]:
     return lines
 
 
-def _in_words(request: Request, row: Mapping[str, Any], column: str) -> Value:
+def _in_words(data: _OwnData, row: Mapping[str, Any], column: str) -> Value:
     value = row[column]
     if column in {"at", "since"} or column.endswith("_at"):
         return from_micros(int(value))
@@ -132,8 +163,8 @@ def _in_words(request: Request, row: Mapping[str, Any], column: str) -> Value:
         return strip_html(value)
     if column == "phone":
         return spell_out_extension(value)
-    if column == "choice" and value.isupper():  # a letter for each option
-        options = request.store.ballots.get(row["ballot_id"]).options
-        return "; ".join(options[ascii_uppercase.index(letter)].title for letter in value)
+    if column == "choice" and _has_letters(row):
+        titles = data.option_titles[row["ballot_id"]]
+        return "; ".join(titles[ascii_uppercase.index(letter)] for letter in value)
     labels = _VALUE_LABELS.get(column, {})
     return labels.get(str(value), str(value))

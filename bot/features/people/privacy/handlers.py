@@ -40,7 +40,11 @@ def _is_last_organiser(request: Request) -> bool:
 
 
 @routes.page(
-    callbacks.ShowMyData, path="/my-data", command="mydata", command_place=CommandPlace(94)
+    callbacks.ShowMyData,
+    path="/my-data",
+    command="mydata",
+    command_place=CommandPlace(94),
+    is_download=True,
 )
 def export_my_data(request: Request) -> Screen:
     buttons = []
