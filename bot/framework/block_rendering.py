@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
+from functools import partial
 from typing import Any
 from zlib import crc32
 
@@ -89,8 +90,13 @@ class BlockRenderer:
                 actions.append(action._replace(is_in_block=is_in_block))
         return tuple(actions)
 
-    def block(self, block: Block) -> RenderedBlock | None:  # noqa: PLR0911 - one case per block
+    def block(self, block: Block) -> RenderedBlock | None:
         """Translate any block but a table or a group. A file has no block, and gives None."""
+        return self.translator.translate_once(
+            block, ("block", self.language), partial(self._block, block)
+        )
+
+    def _block(self, block: Block) -> RenderedBlock | None:  # noqa: PLR0911 - one case per block
         match block:
             case Text() if html := self.html(block):
                 return RenderedBlock("text", html)
@@ -180,8 +186,14 @@ class BlockRenderer:
         rows = [self._cells(label, value) for label, value in facts.pairs if value is not None]
         return RenderedBlock("facts", rows=tuple(rows))
 
-    def table(self, table: Table[Any], positions: Iterable[int]) -> RenderedBlock:
+    def table(self, table: Table[Any], positions: Sequence[int]) -> RenderedBlock:
         """Translate a table with only the items at these positions, counted from 0."""
+        variant = (self.language, *positions)
+        return self.translator.translate_once(
+            table, variant, partial(self._table, table, positions)
+        )
+
+    def _table(self, table: Table[Any], positions: Sequence[int]) -> RenderedBlock:
         rows = []
         for position in positions:
             row = self.row(table.to_row(table.items[position]))
@@ -281,7 +293,8 @@ class BlockRenderer:
         rendered = []
         for button in buttons:
             if button.callback is None or self.is_available(button.callback):
-                rendered.append(self._button(button))
+                translate = partial(self._button, button)
+                rendered.append(self.translator.translate_once(button, self.language, translate))
         return tuple(rendered)
 
     def _button(self, button: Button) -> RenderedButton:

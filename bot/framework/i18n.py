@@ -5,12 +5,13 @@ from __future__ import annotations
 import copy
 import html
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Hashable, Mapping
 from datetime import date, datetime
 from decimal import Decimal
 from enum import StrEnum
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
+from typing import Any, TypeVar
 from zoneinfo import ZoneInfo
 
 from babel.dates import format_date
@@ -39,6 +40,8 @@ from bot.lib.plugins import PLUGINS_DIR
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import LONG_DATE_PATTERNS, TABLE_DATE_PATTERNS
 from bot.lib.zone_history import zone_at
+
+T = TypeVar("T")
 
 _MAX_INLINE_VALUE_CHARS = 1000
 """The longest value that is passed to Fluent, which rejects those over 2500 characters.
@@ -105,6 +108,27 @@ class Translator:
         self.has_full_dates = False
         self.is_for_chat = False
         self.today: date | None = None
+        self._translated: dict[Hashable, tuple[object, Any]] | None = None
+
+    def for_batch(self) -> Translator:
+        """Return a translator for messages that share parts; see `translate_once`."""
+        translator = copy.copy(self)
+        translator._translated = {}  # noqa: SLF001 - its own copy
+        return translator
+
+    def translate_once(self, part: object, variant: Hashable, translate: Callable[[], T]) -> T:
+        """Return the result of `translate`, which a batch keeps for this very text or block.
+
+        `variant` is whatever else the result depends on, such as the language.
+        """
+        if self._translated is None:
+            return translate()
+        key = (id(part), variant, self.is_for_chat, self.has_full_dates, self.today)
+        if key not in self._translated:
+            # The part is kept too, so that Python cannot give its id to another one.
+            self._translated[key] = (part, translate())
+        translation: T = self._translated[key][1]
+        return translation
 
     def for_chat(self, today: date | None) -> Translator:
         """Return a translator with the chat's wording: no zone, and no year near `today`."""
@@ -153,9 +177,12 @@ class Translator:
         return translate
 
     def _format(self, text: Text, language: Language) -> str:
-        """Format a message. Missing and long values pass through Fluent as placeholders."""
         if not text.values:
             return _format_constant(self._bundles[language], text.key)
+        return self.translate_once(text, language, partial(self._format_anew, text, language))
+
+    def _format_anew(self, text: Text, language: Language) -> str:
+        """Format a message. Missing and long values pass through Fluent as placeholders."""
         values: dict[str, object] = {}
         long_values: dict[str, str] = {}
         for name, raw_value in text.values.items():

@@ -250,18 +250,22 @@ class Context:
         self.notify_each([notification])
 
     def notify_each(self, notifications: Iterable[Notification]) -> None:
-        """Queue messages in order with one statement, rendering a screen once per language."""
+        """Queue messages in order with one statement, rendering a screen once per language.
+
+        Screens that differ may share texts, blocks and buttons, which are translated once too.
+        """
         if self.rehearsed is not None:
             self.rehearsed.extend(replace(each, rehearsed_at=self.now) for each in notifications)
             return
         bodies: dict[tuple[int, str], str] = {}
         messages = []
+        renderer = replace(self.renderer, translator=self.app.renderer.translator.for_batch())
         # The list keeps every screen alive, so that Python cannot give its id to another one.
         for notification in list(notifications):
             language = Language(notification.recipient.language)
             key = (id(notification.screen), language)
             if key not in bodies:
-                rendered = self.renderer.render_message(
+                rendered = renderer.render_message(
                     notification.screen, language, today=self.today, sender_id=self.sender_id
                 )
                 bodies[key] = rendered.to_json()
