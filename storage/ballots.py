@@ -242,6 +242,10 @@ class VoteRepository(Repository):
 
     def load_box(self, ballot: Ballot) -> BallotBox:
         """Return a ballot's whole roll, its votes and, if it is secret, the anonymous choices."""
+        key = ("ballot box", ballot.id, ballot.is_secret)
+        return self._sql.load_once(key, partial(self._read_box, ballot))
+
+    def _read_box(self, ballot: Ballot) -> BallotBox:
         votes = self._sql.list_of("list_votes", Vote, ballot_id=ballot.id)
         votes_by_organisation = {vote.organisation_id: vote for vote in votes}
         roll = tuple(self.list_roll(ballot.id))

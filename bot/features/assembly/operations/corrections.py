@@ -191,7 +191,7 @@ def check_may_become_final(request: Request, ballots: Sequence[Ballot]) -> None:
     No correction leaves one so, but upgraded data may have one.
     """
     for ballot in ballots:
-        if not ballot.awaits_signature:
+        if not (ballot.awaits_signature and (ballot.paper_count or ballot.previous_id)):
             continue
         count = _load_count(request, ballot)
         words = _name_ballot(request, ballot)

@@ -107,12 +107,17 @@ def ballot_file(store: Store, ballot: Ballot) -> str:
     return write_ballot_file(ballot, store.votes.load_box(ballot))
 
 
-def _hash_part(part: Part, ballot: Ballot, box: BallotBox, format_number: int) -> str:
-    """Return the hash of a part; that of None for a stage which the ballot has not reached."""
+def _hash_part(
+    part: Part, ballot: Ballot, box: BallotBox, format_number: int, *, file_hash: str = ""
+) -> str:
+    """Return the hash of a part; that of None for a stage which the ballot has not reached.
+
+    `file_hash` is that of the ballot's file, if the caller has just written it from this box.
+    """
     if part == "definition":
         return digest(FORMATS[format_number].describe_definition(ballot, box))
     if part == "result" and (ballot.verdict or ballot.closed_at):
-        return digest([ballot.verdict, file_sha256(write_ballot_file(ballot, box))])
+        return digest([ballot.verdict, file_hash or file_sha256(write_ballot_file(ballot, box))])
     if part == "final" and (ballot.final_at or ballot.file_sha256):
         return digest([ballot.final_at, ballot.file_sha256])
     return digest(None)
@@ -216,21 +221,35 @@ def _compare(store: Store, ballot_id: int) -> list[str]:
         return []
     if ballot.opened_at is None and not committed_parts:
         return []
+    return _compare_box(store, ballot, committed_parts, committed_votes)
 
+
+def _compare_box(
+    store: Store,
+    ballot: Ballot,
+    committed_parts: dict[str, _Commitment],
+    committed_votes: dict[int, _Commitment],
+) -> list[str]:
     box = store.votes.load_box(ballot)
+    summary = None
+    file_hash = ""
+    if ballot.verdict:
+        summary = summarise_count(ballot, box)
+        file_hash = summary.file_sha256
     no_commitment = _Commitment(digest(None), max(FORMATS))
     mismatches: list[str] = []
     for part in get_args(Part):
         commitment = committed_parts.get(part, no_commitment)
-        if _hash_part(part, ballot, box, commitment.format_number) != commitment.sha256:
+        sha256 = _hash_part(part, ballot, box, commitment.format_number, file_hash=file_hash)
+        if sha256 != commitment.sha256:
             mismatches.append(part)
     if not _has_committed_votes(ballot, box, committed_votes):
         mismatches.append("votes")
-    if _hash_decision(store, ballot_id) != committed_parts.get("decision", no_commitment).sha256:
+    if _hash_decision(store, ballot.id) != committed_parts.get("decision", no_commitment).sha256:
         mismatches.append("decision")
-    if mismatches or not ballot.verdict:
+    if mismatches or summary is None:
         return mismatches
-    if store.ballots.has_other_summary(ballot_id, summarise_count(ballot, box)):
+    if store.ballots.has_other_summary(ballot.id, summary):
         return ["summary"]
     return []
 
