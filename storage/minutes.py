@@ -5,13 +5,14 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from dataclasses import asdict
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from typing import Any
 
 from pydantic import TypeAdapter
 
 from bot.features.assembly.models import Meeting
 from bot.features.minutes.models import AwaitedScan, Content, Edition, Participant, ReplacedScan
+from bot.features.people.models import ListingRole
 from bot.lib.parsing.person_names import is_full_name, matches_name
 from bot.lib.refusal import require_target
 from storage.meetings import meeting_from_row
@@ -186,6 +187,27 @@ class MinutesRepository(Repository):
         rows = self._sql.all("list_represented_organisation_ids", person_id=person_id)
         return {row["id"] for row in rows}
 
+    def list_readers(
+        self, content: Content, person_id: int = 0
+    ) -> dict[int, dict[int, ListingRole]]:
+        """Return {person id: {organisation id: their role}} for all who were invited or could vote.
+
+        A merged organisation appears under its old id, with the people of its successor.
+
+        Args:
+            person_id: The only person to return; 0 for all.
+        """
+        rows = self._sql.all(
+            "list_minutes_readers",
+            ids=json.dumps([attendance.organisation_id for attendance in content.attendance]),
+            ballot_ids=json.dumps([result.ballot.id for result in content.results]),
+            person_id=person_id,
+        )
+        readers: dict[int, dict[int, ListingRole]] = {}
+        for row in rows:
+            readers.setdefault(row["person_id"], {})[row["id"]] = ListingRole(row["role"])
+        return readers
+
     def list_participants(
         self, person_ids: Collection[int]
     ) -> dict[int, dict[int | None, Participant]]:
@@ -194,6 +216,12 @@ class MinutesRepository(Repository):
         Present listings come first; ended ones are included for the sake of past meetings. Under
         the key None, each person also appears with only a name.
         """
+        key = ("minutes participants", frozenset(person_ids))
+        return self._sql.load_once(key, partial(self._read_participants, person_ids))
+
+    def _read_participants(
+        self, person_ids: Collection[int]
+    ) -> dict[int, dict[int | None, Participant]]:
         people: dict[int, dict[int | None, Participant]] = {}
         for row in self._sql.all("list_minutes_participants", ids=json.dumps(list(person_ids))):
             listed = from_row(
@@ -223,7 +251,9 @@ def _choose_name(row: Any) -> str | None:  # noqa: ANN401 - untyped database row
     never printed as «Ольга Иванова».
     """
     names = [row["name"], row["full_name"]]
-    if row["own_name"] and matches_name(row["name"], row["own_name"]):
+    if row["own_name"] not in {None, "", row["name"]} and matches_name(
+        row["name"], row["own_name"]
+    ):
         names.insert(1, row["own_name"])
     for name in names:
         if is_full_name(name):

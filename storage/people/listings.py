@@ -96,9 +96,11 @@ class ListingRepository(Repository):
             by_organisation.setdefault(listing.organisation_id, []).append(listing)
         return by_organisation
 
-    def list_of_participants(self) -> list[Listing]:
-        """Return the people of all organisations but former ones, once for each listing."""
-        return self._sql.list_of("list_participant_listings", _listing_from_row)
+    def list_of_participants(self, person_id: int = 0) -> list[Listing]:
+        """Return the listings at all organisations but former ones: one person's or, for 0, all."""
+        return self._sql.list_of(
+            "list_participant_listings", _listing_from_row, person_id=person_id
+        )
 
     def count_joined_participants(self) -> int:
         """Return how many organisations, but for former ones, have somebody who has signed in."""

@@ -217,8 +217,8 @@ JOIN organisations o ON o.id = r.organisation_id
 WHERE r.ended_at IS NULL AND p.signed_in_at IS NOT NULL AND o.status <> 'former';
 
 -- name: list_participant_listings
--- List the present listings of all organisations except former participants, by person.
+-- List the present listings of all organisations except former participants, by person. A :person_id of 0 is anybody.
 -- Full scan: it reads every present listing.
 SELECT * FROM current_listings
-WHERE organisation_id IN (SELECT id FROM organisations WHERE status <> 'former')
+WHERE organisation_id IN (SELECT id FROM organisations WHERE status <> 'former') AND :person_id IN (0, person_id)
 ORDER BY person_id, id;

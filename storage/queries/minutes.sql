@@ -153,6 +153,22 @@ WHERE n.language = :language;
 -- Record an edition's Word file. The primary key refuses a second one.
 INSERT INTO minutes_files (meeting_id, edition, language, file) VALUES (:meeting_id, :edition, :language, :file);
 
+-- name: list_minutes_readers
+-- List the people of the organisations in the JSON array :ids, or on the rolls of :ballot_ids. A merged one has its successor's.
+-- Full scan: mergers have no index, and 3,000 organisations take a millisecond.
+SELECT l.person_id, o.id, l.role FROM organisations o
+CROSS JOIN listings l
+WHERE l.organisation_id = COALESCE(o.merged_into_id, o.id) AND l.ended_at IS NULL
+    AND :person_id IN (0, l.person_id)
+    AND (
+        o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+        OR EXISTS (
+            SELECT 1 FROM ballot_rolls r WHERE r.organisation_id = o.id
+                AND r.ballot_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ballot_ids))
+        )
+    )
+ORDER BY o.id, l.id;
+
 -- name: list_represented_organisation_ids
 -- List the organisations for which a person now acts, and those that were merged into them.
 -- Full scan: mergers have no index, and 3,000 organisations take a millisecond.

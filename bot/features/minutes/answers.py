@@ -8,7 +8,7 @@ from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import times
 from bot.features.assembly.operations.meetings import check_may_be_dated
 from bot.features.minutes import chairs, choices, forms, officers, services, signers, typos
-from bot.features.minutes.content import collect, name_person
+from bot.features.minutes.content import collect_outline, name_person
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.forms import engine
@@ -32,9 +32,9 @@ def apply_to_meeting(request: Request, meeting: Meeting, answers: Answers) -> Me
 
 
 def collect_as_answered(request: Request, state: MinutesState, answers: Answers) -> Content:
-    """Return what the minutes would say with these answers, apart from names that were typed."""
+    """Return the outline of the minutes with these answers, apart from names that were typed."""
     meeting = apply_to_meeting(request, state.meeting, answers)
-    content = collect(request, meeting, state.content, choices.read_corrections(answers))
+    content = collect_outline(request, meeting, state.content, choices.read_corrections(answers))
     return replace(
         content,
         secretary=content.secretary or name_person(request, request.actor.id),
@@ -171,7 +171,9 @@ def check_typo(request: Request, draft: Draft, _answer: str) -> Screen | None:
         return None
     state = load_state(request, meeting)
     with rolled_back(request):
-        content = collect(request, typos.mend(request, meeting, wrong, right), state.content)
+        content = collect_outline(
+            request, typos.mend(request, meeting, wrong, right), state.content
+        )
     updates: dict[str, str | None] = {forms.IS_NEWS: yes_or_no(state.is_news(content))}
     if updates[forms.IS_NEWS] != draft.answers[forms.IS_NEWS]:
         updates[forms.SIGNER] = _propose_signer(request, state, content)

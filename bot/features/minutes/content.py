@@ -60,6 +60,16 @@ def collect(
     corrections: Corrections = NO_CORRECTIONS,
 ) -> Content:
     """Return what the edition after `previous` would say. It writes nothing."""
+    return with_voters(context, collect_outline(context, meeting, previous, corrections))
+
+
+def collect_outline(
+    context: Context,
+    meeting: Meeting,
+    previous: Content | None = None,
+    corrections: Corrections = NO_CORRECTIONS,
+) -> Content:
+    """Return what `collect` would, without each result's voters, whom no form or page shows."""
     present = collect_present(context, meeting, previous)
     if basis := find_basis(context, meeting.id, previous):
         return keep_printed(context, meeting.id, present, basis, corrections)
@@ -67,17 +77,26 @@ def collect(
 
 
 def collect_present(context: Context, meeting: Meeting, previous: Content | None) -> Content:
-    """Return the content as the records and people's cards stand.
+    """Return the outline as the records and people's cards stand.
 
     Args:
         previous: The last edition. It supplies who counted and who signs, a secretary whom the
             meeting does not name, the people who have been erased since, and the time zone.
     """
-    counted = _load_counted(context, meeting)
-    results = [_with_voters(_to_result(context, ballot), box) for ballot, box in counted]
+    key = ("minutes outline", meeting, id(previous), context.now)
+    # `previous` is kept too, so that Python cannot give its id to another one.
+    content, _previous = context.store.load_once(
+        key, lambda: (_collect_anew(context, meeting, previous), previous)
+    )
+    return content
+
+
+def _collect_anew(context: Context, meeting: Meeting, previous: Content | None) -> Content:
+    results = list_results(context, meeting)
     seats = list_roll(context, meeting)
     if meeting.is_remote:
-        seats = _mark_voters(seats, [box for ballot, box in counted if not ballot.cancel_reason])
+        standing = filter_standing([result.ballot for result in results])
+        seats = _mark_voters(seats, [context.store.votes.load_box(each) for each in standing])
     content = compose(context, meeting, previous, results=results, seats=seats)
     return replace(content, dissents=tuple(list_dissents(context, meeting.id, content)))
 
@@ -253,7 +272,11 @@ def name_person(context: Context, person_id: int) -> Participant:
 
 def list_results(context: Context, meeting: Meeting) -> list[Result]:
     """Return the counted ballots as they stand, by agenda item, without their voters."""
-    return [_to_result(context, ballot) for ballot in list_minuted_ballots(context, meeting)]
+
+    def load() -> list[Result]:
+        return [_to_result(context, ballot) for ballot in list_minuted_ballots(context, meeting)]
+
+    return list(context.store.load_once(("minutes results", meeting.id), load))
 
 
 def list_minuted_ballots(context: Context, meeting: Meeting) -> list[Ballot]:
@@ -302,12 +325,17 @@ def fingerprint(content: Content, dissents: Sequence[Dissent]) -> int:
     return crc32(repr(shown).encode())
 
 
-def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, BallotBox]]:
-    ballots = list_minuted_ballots(context, meeting)
-    return [(ballot, context.store.votes.load_box(ballot)) for ballot in ballots]
+def with_voters(context: Context, outline: Content) -> Content:
+    """Add to each result its roll, its hall and its named votes, which the Word file prints."""
+    sections = []
+    for section in outline.sections:
+        results = tuple(_add_voters(context, result) for result in section.results)
+        sections.append(replace(section, results=results))
+    return replace(outline, sections=tuple(sections))
 
 
-def _with_voters(result: Result, box: BallotBox) -> Result:
+def _add_voters(context: Context, result: Result) -> Result:
+    box = context.store.votes.load_box(result.ballot)
     present_ids = tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present))
     roll_ids = tuple(sorted(entry.organisation_id for entry in box.roll))
     votes = _list_named_votes(result.ballot, box)

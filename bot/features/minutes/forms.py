@@ -13,7 +13,7 @@ from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.callbacks import GetMinutesFile
 from bot.features.assembly.models import Meeting
 from bot.features.minutes import chairs, signers
-from bot.features.minutes.content import collect, minutes_date
+from bot.features.minutes.content import collect_outline, minutes_date
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     Answers,
@@ -105,7 +105,7 @@ def _list_signers(context: Context, meeting_id: int) -> dict[int, str]:
 
 
 def _list_signers_of(context: Context, meeting: Meeting) -> dict[int, str]:
-    labels = signers.list_candidates(context, meeting, collect(context, meeting))
+    labels = signers.list_candidates(context, meeting, collect_outline(context, meeting))
     labels[signers.NOBODY] = questions.in_user_language(context, Text("minutes-on-paper"))
     return labels
 
@@ -116,13 +116,13 @@ def _list_present_signers(context: Context, meeting_id: int) -> dict[int, str]:
 
 def _list_officers(context: Context, meeting_id: int) -> dict[int, str]:
     meeting = context.store.meetings.get(meeting_id)
-    return chairs.list_candidates(context, meeting, collect(context, meeting))
+    return chairs.list_candidates(context, meeting, collect_outline(context, meeting))
 
 
 def _list_chairs(context: Context, meeting_id: int) -> dict[int, str]:
     blank = questions.in_user_language(context, Text("minutes-blank-chair"))
     meeting = context.store.meetings.get(meeting_id)
-    labels = chairs.list_chairs(context, meeting, collect(context, meeting))
+    labels = chairs.list_chairs(context, meeting, collect_outline(context, meeting))
     return {**labels, signers.NOBODY: blank}
 
 

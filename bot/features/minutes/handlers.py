@@ -54,7 +54,7 @@ from bot.features.minutes.callbacks import (
     UseMessageAsScan,
     WithdrawMinutesScan,
 )
-from bot.features.minutes.content import collect, minutes_date, name_person
+from bot.features.minutes.content import collect, minutes_date, name_person, with_voters
 from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.printed import Corrections
 from bot.features.minutes.state import MinutesState, load_state
@@ -138,7 +138,8 @@ def _collect_draft(request: Request, meeting: Meeting) -> Content:
     answers = forms.find_issue_answers(request, meeting.id)
     if not answers:
         return collect(request, meeting)
-    content = collect_as_answered(request, load_state(request, meeting), answers)
+    outline = collect_as_answered(request, load_state(request, meeting), answers)
+    content = with_voters(request, outline)
     chair = officers.with_typed_name(content.chair, answers)
     secretary = officers.with_typed_name(content.secretary, answers)
     return replace(content, chair=chair, secretary=secretary)

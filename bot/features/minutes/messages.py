@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
+from functools import cache, partial
 
 from bot.features.assembly.ballot_words import show_question
 from bot.features.minutes import wording
-from bot.features.minutes.models import Content, Edition, ReplacedScan
+from bot.features.minutes.models import Content, Edition, ReplacedScan, Result
 from bot.features.minutes.state import MinutesState
 from bot.features.minutes.summary import fold_assignments, show_reference, summarise
 from bot.features.minutes.views import (
@@ -114,26 +116,19 @@ def notice_buttons(
     return buttons
 
 
-def list_entered(content: Content) -> dict[int, Text]:
-    """Return, by organisation id, the paragraph that says what others entered for it."""
-    lines: dict[int, list[Text]] = {}
+def list_entered(content: Content, organisation_ids: Collection[int]) -> dict[int, Text]:
+    """Return, by id, the paragraph that says what others entered for each organisation given."""
+    lines: dict[int, list[Text]] = {organisation_id: [] for organisation_id in organisation_ids}
     for attendance in content.attending:
-        if attendance.is_entered:
+        if attendance.organisation_id in lines and attendance.is_entered:
             name = attendance.attendee.name if attendance.attendee else None
-            lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
+            lines[attendance.organisation_id].append(Text.of("minutes-entered-presence", name=name))
     standing = [result for result in content.results if not result.ballot.cancel_reason]
     for result in standing:
-        question = show_reference(result.ballot.question)
-        if result.ballot.previous_id:
-            question = Text.of("ballot-later-round", question=question)
+        describe = cache(partial(_describe_entered_vote, result))  # few choices, many voters
         for vote in result.votes:
-            if vote.choice is None:
-                line = Text.of("minutes-entered-no-vote", question=question)
-                lines.setdefault(vote.organisation_id, []).append(line)
-            elif vote.is_entered:
-                choice = wording.choice_text(result.ballot, vote.choice)
-                line = Text.of("minutes-entered-vote", question=question, choice=choice)
-                lines.setdefault(vote.organisation_id, []).append(line)
+            if vote.organisation_id in lines and (vote.choice is None or vote.is_entered):
+                lines[vote.organisation_id].append(describe(vote.choice))
 
     paragraphs = {}
     for attendance in content.attendance:
@@ -142,6 +137,16 @@ def list_entered(content: Content) -> dict[int, Text]:
             paragraph = Text.of("minutes-entered", name=attendance.name, lines=tuple(own_lines))
             paragraphs[attendance.organisation_id] = paragraph
     return paragraphs
+
+
+def _describe_entered_vote(result: Result, choice: str | None) -> Text:
+    question = show_reference(result.ballot.question)
+    if result.ballot.previous_id:
+        question = Text.of("ballot-later-round", question=question)
+    if choice is None:
+        return Text.of("minutes-entered-no-vote", question=question)
+    words = wording.choice_text(result.ballot, choice)
+    return Text.of("minutes-entered-vote", question=question, choice=words)
 
 
 def _minutes_button(edition: Edition) -> Button:

@@ -11,7 +11,7 @@ from bot.features.minutes.content import with_current_dissents
 from bot.features.minutes.models import Content, Edition, ReplacedScan
 from bot.features.minutes.state import load_state
 from bot.features.minutes.summary import describe_attendance, fold_assignments
-from bot.features.people.models import Listing
+from bot.features.people.models import ListingRole
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind, SentMessage, load_sent
@@ -90,28 +90,9 @@ SCANNED = MessageKind(
 )
 
 
-def _list_roll_people(context: Context, content: Content) -> dict[int, dict[int, Listing]]:
-    """Return {person id: {organisation id: their listing}} for all who were invited or could vote.
-
-    A merged organisation appears under its old id, with the listings of its successor.
-    """
-    roll_ids = {attendance.organisation_id for attendance in content.attendance}
-    for result in content.results:  # the body's list may have changed since the vote
-        roll = context.store.votes.list_roll(result.ballot.id)
-        roll_ids |= {entry.organisation_id for entry in roll}
-
-    people: dict[int, dict[int, Listing]] = {}
-    for organisation_id, listings in signers.list_listings(context, roll_ids).items():
-        for listing in listings:
-            people.setdefault(listing.person_id, {})[organisation_id] = listing
-    return people
-
-
-def _list_former_ids(context: Context, content: Content) -> set[int]:
+def _list_former_ids(context: Context, voter_ids: Collection[int]) -> set[int]:
     """Return the voters that have left the cluster since. One that was merged has not."""
-    organisations = context.store.organisations.get_many(
-        [voter.organisation_id for voter in content.voters]
-    )
+    organisations = context.store.organisations.get_many(voter_ids)
     return {
         id_
         for id_, each in organisations.items()
@@ -138,14 +119,15 @@ def _prepare_notices(
     context: Context,
     edition: Edition,
     content: Content,
-    roll_people: Mapping[int, Mapping[int, Listing]],
+    roll_people: Mapping[int, Mapping[int, ListingRole]],
     assigned: Mapping[int, Text],
 ) -> Callable[[int, str], Screen]:
     """Return the function that builds a person's notice, given their id and language."""
-    voter_ids = {voter.organisation_id for voter in content.voters}
-    voter_ids -= _list_former_ids(context, content)  # they can no longer add a dissent
+    organisation_ids = set(chain.from_iterable(roll_people.values()))
+    voter_ids = organisation_ids & {voter.organisation_id for voter in content.voters}
+    voter_ids -= _list_former_ids(context, voter_ids)  # they can no longer add a dissent
     notice = messages.notice(edition, content)
-    entered = messages.list_entered(content)
+    entered = messages.list_entered(content, organisation_ids)
     signer_lines = signers.name_signers(context, edition, content)
     awaited = Closing(ChatOnly(Text("minutes-final-when-signed")), *signer_lines)
 
@@ -158,10 +140,10 @@ def _prepare_notices(
     def build_notice(person_id: int, language: str) -> Screen:
         paragraphs: list[Block] = []
         may_dissent = False
-        for organisation_id, listing in roll_people.get(person_id, {}).items():
+        for organisation_id, role in roll_people.get(person_id, {}).items():
             if organisation_id in entered:
                 paragraphs.append(Closing(entered[organisation_id]))
-            if organisation_id in voter_ids and not listing.is_contact:
+            if organisation_id in voter_ids and role is not ListingRole.CONTACT:
                 may_dissent = True
         is_asked = (
             person_id == edition.asked_id
@@ -217,7 +199,7 @@ def send_issue(
     context.store.outbox.cancel([copy.id for copy in unsent], context.now)
     concerned_ids = {edition.asked_id, *(copy.person_id for copy in unsent)}
 
-    roll_people = _list_roll_people(context, content)
+    roll_people = context.store.minutes.list_readers(content)
     addressees = _list_addressees(
         context, edition, content, {*roll_people, *concerned_ids, *assigned}
     )
@@ -230,7 +212,8 @@ def send_issue(
 
 def send_to_former_voters(context: Context, edition: Edition, content: Content) -> None:
     """Send automatic minutes to those who voted and have left, whom the result does not reach."""
-    listings = signers.list_listings(context, _list_former_ids(context, content))
+    former_ids = _list_former_ids(context, [voter.organisation_id for voter in content.voters])
+    listings = signers.list_listings(context, former_ids)
     person_ids = [listing.person_id for listing in chain.from_iterable(listings.values())]
     addressees = context.store.copies.list_addressees(Audience(person_ids=person_ids))
     _queue_notices(
@@ -259,8 +242,10 @@ def _build_current_notice(context: Context, edition: Edition, person_id: int) ->
     meeting = context.store.meetings.get(edition.meeting_id)
     if not edition.is_signed and (state := load_state(context, meeting)).is_outdated:
         return messages.outdated_request(state, edition, content)
-    roll_people = _list_roll_people(context, content)
-    assigned = describe_for_minutes(context, edition.meeting_id, is_reissue=edition.edition > 1)
+    roll_people = context.store.minutes.list_readers(content, person_id)
+    assigned = describe_for_minutes(
+        context, edition.meeting_id, is_reissue=edition.edition > 1, person_id=person_id
+    )
     build_notice = _prepare_notices(context, edition, content, roll_people, assigned)
     return build_notice(person_id, context.store.people.get(person_id).language)
 
@@ -305,7 +290,11 @@ def send_replacement(
 
 
 def _send_to_roll(context: Context, edition: Edition, content: Content, message: Screen) -> None:
-    person_ids = [*_list_roll_people(context, content), edition.issued_by, edition.scanned_by]
+    person_ids = [
+        *context.store.minutes.list_readers(content),
+        edition.issued_by,
+        edition.scanned_by,
+    ]
     context.notify_all(
         _list_addressees(context, edition, content, person_ids),
         message,

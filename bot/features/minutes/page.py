@@ -18,7 +18,7 @@ from bot.features.assembly.views import altered_callout, show_meeting
 from bot.features.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.minutes import signers, views
 from bot.features.minutes.callbacks import AddMinutesScan, CorrectMinutes, ShowMinutesFiles
-from bot.features.minutes.content import collect, list_dissents
+from bot.features.minutes.content import collect_outline, list_dissents
 from bot.features.minutes.models import Content, Edition
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import (
@@ -83,7 +83,7 @@ def _with_next_step(request: Request, state: MinutesState, callout: Callout) -> 
 
 def _draft_screen(request: Request, state: MinutesState) -> Screen:
     meeting = state.meeting
-    content = collect(request, meeting)
+    content = collect_outline(request, meeting)
     title = Text("minutes-open")
     buttons = []
     if runs_meeting(request, meeting):
@@ -304,7 +304,7 @@ def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> li
 
 def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
     """Return whether a new edition would read differently, apart from later dissents."""
-    current = collect(request, meeting, content)
+    current = collect_outline(request, meeting, content)
     if not content.has_clauses:  # it lacks fields that a new edition has, whatever was edited
         return current.plain_text != content.plain_text or current.attendance != content.attendance
     return replace(current, cluster=content.cluster, dissents=content.dissents) != content

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from functools import partial
 
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.policies import may_see, runs_meeting
@@ -31,6 +32,11 @@ def may_issue(request: Request, meeting: Meeting) -> bool:
 
 def list_listings(context: Context, organisation_ids: Collection[int]) -> dict[int, list[Listing]]:
     """Return the people of these organisations; for a merged one, those of its successor."""
+    key = ("listings of the roll", *organisation_ids)
+    return context.store.load_once(key, partial(_load_listings, context, organisation_ids))
+
+
+def _load_listings(context: Context, organisation_ids: Collection[int]) -> dict[int, list[Listing]]:
     listings = context.store.listings.list_by_organisation()
     organisations = context.store.organisations.get_many(organisation_ids)
     result = {}

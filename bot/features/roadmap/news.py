@@ -407,21 +407,24 @@ def _list_open_of_meeting(context: Context, meeting_id: int) -> list[ActionItem]
     return [item for item in of_meeting if item.is_open and not item.is_milestone]
 
 
-def describe_for_minutes(context: Context, meeting_id: int, *, is_reissue: bool) -> dict[int, Text]:
+def describe_for_minutes(
+    context: Context, meeting_id: int, *, is_reissue: bool, person_id: int = 0
+) -> dict[int, Text]:
     """Return the paragraphs of `take_for_minutes` as they are now, and mark nothing as told.
 
     Args:
         is_reissue: Whether they go with a later edition, when the items are no longer new.
+        person_id: The only person whose paragraph is needed; 0 for all.
     """
     heading = Text("minutes-your-action-items") if is_reissue else None
-    listings = context.store.listings.list_of_participants()
+    listings = context.store.listings.list_of_participants(person_id)
     by_person = defaultdict(list)
     for item in _list_open_of_meeting(context, meeting_id):
-        for person_id in _select_assignee_ids(context, item, listings):
-            by_person[person_id].append(item)
+        for assignee_id in _select_assignee_ids(context, item, listings):
+            by_person[assignee_id].append(item)
     return {
-        person_id: notices.paragraph(Event.ASSIGNED, assigned_items, heading)
-        for person_id, assigned_items in by_person.items()
+        assignee_id: notices.paragraph(Event.ASSIGNED, assigned_items, heading)
+        for assignee_id, assigned_items in by_person.items()
     }
 
 
