@@ -12,6 +12,7 @@ import os
 import signal
 import socket
 import ssl
+import struct
 import subprocess
 import sys
 from collections.abc import Callable, Mapping, Sequence
@@ -30,6 +31,8 @@ _WEB_MEDIA_TYPES = {
     ".js": "text/javascript",
     ".svg": "image/svg+xml",
 }
+_TCP_INFO_ROUND_TRIP = struct.Struct("68xI")
+"""The field `tcpi_rtt`, in microseconds. Source: `struct tcp_info` in linux/tcp.h."""
 
 
 def prepare_process() -> None:
@@ -47,8 +50,19 @@ def prepare_process() -> None:
             os.environ.setdefault("SSL_CERT_FILE", certifi.where())
 
 
+def read_round_trip_seconds(tcp_socket: socket.socket) -> float:
+    """Return the round trip of a connection as Linux has measured it; elsewhere 0."""
+    if sys.platform == "linux":
+        with suppress(OSError, struct.error):
+            info = tcp_socket.getsockopt(
+                socket.IPPROTO_TCP, socket.TCP_INFO, _TCP_INFO_ROUND_TRIP.size
+            )
+            return float(_TCP_INFO_ROUND_TRIP.unpack(info)[0]) / 1_000_000
+    return 0
+
+
 def enable_tcp_probes(
-    tcp_socket: socket.socket, interval_seconds: int, timeout_seconds: int
+    tcp_socket: socket.socket, interval_seconds: int, timeout_seconds: float
 ) -> bool:
     """Have the system probe a quiet connection, and end it if the peer acknowledges nothing.
 
@@ -58,7 +72,7 @@ def enable_tcp_probes(
     options = {
         "TCP_KEEPIDLE": interval_seconds,
         "TCP_KEEPINTVL": interval_seconds,
-        "TCP_USER_TIMEOUT": 1000 * timeout_seconds,
+        "TCP_USER_TIMEOUT": round(1000 * timeout_seconds),
     }
     try:
         for name, value in options.items():

@@ -16,11 +16,13 @@ from aiohttp import ClientRequest, ClientTimeout, TCPConnector
 from aiohttp.connector import Connection
 from aiohttp.tracing import Trace
 
-from bot.lib.platform_support import enable_tcp_probes
+from bot.lib.platform_support import enable_tcp_probes, read_round_trip_seconds
 
 PROBE_INTERVAL_SECONDS = 1
-SILENCE_TIMEOUT_SECONDS = 4
-"""Allows three probes. With two, a line that loses 5 % ends a sound poll every few minutes."""
+SILENCE_TIMEOUT_SECONDS = 3
+"""Allows two probes, and leaves time to connect again and reply within five seconds."""
+SILENCE_TIMEOUT_ROUND_TRIPS = 8
+"""A slow line gets longer, because new connections after a false alarm would cost it more."""
 
 
 class ProbingConnector(TCPConnector):
@@ -37,11 +39,10 @@ class ProbingConnector(TCPConnector):
     ) -> Connection:
         """Start probing only after the handshakes, which may take longer on a bad line."""
         connection = await super().connect(req, traces, timeout)
-        transport = connection.transport
-        tcp_socket = transport.get_extra_info("socket") if transport else None
-        self.is_probing = tcp_socket is not None and enable_tcp_probes(
-            tcp_socket, PROBE_INTERVAL_SECONDS, SILENCE_TIMEOUT_SECONDS
-        )
+        if connection.transport and (tcp_socket := connection.transport.get_extra_info("socket")):
+            slow_line_seconds = SILENCE_TIMEOUT_ROUND_TRIPS * read_round_trip_seconds(tcp_socket)
+            seconds = max(SILENCE_TIMEOUT_SECONDS, slow_line_seconds)
+            self.is_probing = enable_tcp_probes(tcp_socket, PROBE_INTERVAL_SECONDS, seconds)
         return connection
 
 

@@ -7,6 +7,7 @@ unanswered probes. `make bench ARGS=line.drop` drops real packets.
 from __future__ import annotations
 
 import asyncio
+import runpy
 import socket
 import struct
 from collections import defaultdict
@@ -18,6 +19,7 @@ from bot.channels.telegram import dropped_connections
 from bot.channels.telegram.client import MAX_POLL_REPEATS, WARM_CONNECTIONS, create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import POLL_SECONDS, get_updates
+from bot.lib.platform_support import read_round_trip_seconds
 from bot.runtime.delivery.channel import DeliveryError
 from tests.bench.stub_api import HttpConnection, StubApi, serve_stub_api
 from tests.support.stub_http_server import HELLO, MESSAGE_FIELDS, TOKEN, StubHttpServer
@@ -67,7 +69,7 @@ def probed_sockets(monkeypatch: pytest.MonkeyPatch) -> list[socket.socket]:
     sockets = []
     enable = dropped_connections.enable_tcp_probes
 
-    def record(tcp_socket: socket.socket, *seconds: int) -> bool:
+    def record(tcp_socket: socket.socket, *seconds: float) -> bool:
         sockets.append(tcp_socket)
         return enable(tcp_socket, *seconds)
 
@@ -86,8 +88,27 @@ async def test_only_a_poll_is_probed(
     assert poll.getsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE)
     assert poll.getsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPIDLE) == 1
     assert poll.getsockopt(socket.IPPROTO_TCP, socket.TCP_KEEPINTVL) == 1
-    timeout_ms = poll.getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT)
-    assert timeout_ms == 1000 * dropped_connections.SILENCE_TIMEOUT_SECONDS
+    assert read_round_trip_seconds(poll) > 0
+
+
+@pytest.mark.parametrize(
+    ("round_trip_seconds", "timeout_ms"), [(0, 3000), (0.2, 3000), (0.6, 4800)]
+)
+async def test_slow_line_may_stay_silent_for_longer(
+    bot: TelegramSender,
+    probed_sockets: list[socket.socket],
+    monkeypatch: pytest.MonkeyPatch,
+    *,
+    round_trip_seconds: float,
+    timeout_ms: int,
+) -> None:
+    shipped = runpy.run_path(dropped_connections.__file__)["SILENCE_TIMEOUT_SECONDS"]
+    monkeypatch.setattr(dropped_connections, "SILENCE_TIMEOUT_SECONDS", shipped)
+    monkeypatch.setattr(
+        dropped_connections, "read_round_trip_seconds", lambda _: round_trip_seconds
+    )
+    await get_updates(bot, None, 0)
+    assert probed_sockets[0].getsockopt(socket.IPPROTO_TCP, socket.TCP_USER_TIMEOUT) == timeout_ms
 
 
 async def test_update_arrives_after_a_drop_and_the_reply_takes_a_new_connection(
