@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import statistics
 import time
+from dataclasses import replace
 from pathlib import Path
 
 from tests.bench.actions import (
@@ -37,6 +38,11 @@ HIGHEST_RATE_SETTING = "10000"
 LATENCY_SECONDS = 30
 CROWD_SIZE = 300
 VOTES_PER_SECOND = 30
+CROWD_VOTE_ROUNDS = 15
+"""One round's figure is its third slowest vote, and varies by about a fifth.
+
+Longer rounds would steady it too, but would hide a pause that comes once in a broadcast.
+"""
 
 
 async def measure_at_limit(effort: Effort) -> list[Result]:
@@ -116,7 +122,8 @@ async def _greeting_time_over_minimum(folder: Path, effort: Effort) -> float:
 
 
 async def measure_crowd_vote(effort: Effort) -> list[Result]:
-    latencies, rates = zip(*await effort.repeat(_vote_in_crowd), strict=True)
+    rounds = await replace(effort, rounds=effort.scale(CROWD_VOTE_ROUNDS)).repeat(_vote_in_crowd)
+    latencies, rates = zip(*rounds, strict=True)
     return [
         compare("crowd.vote", latencies, "ms", against="without a broadcast", goal=2),
         Result("crowd.broadcast", statistics.median(rates), "a second"),

@@ -22,7 +22,7 @@ from tests.bench.cluster import (
     create_cluster,
 )
 from tests.bench.effort import Effort
-from tests.bench.results import Pair, Result, compare
+from tests.bench.results import Pair, Result, compare, medians
 from tests.support.ballot_buttons import KINDS, find_presses, rehearse
 from tests.support.steps.people import as_organiser
 from tests.support.world import World, make_settings
@@ -33,17 +33,27 @@ SILENT_ID = 2
 VOTER_ID = 3
 """The one that presses those of the results."""
 REPEATS = 5
+"""For each button, to find the worst."""
+REPEATS_OF_WORST = 25
 
 
 async def measure(effort: Effort) -> list[Result]:
     [costs] = await replace(effort, rounds=1).repeat(_time_all_ballots)
-    button = max(costs, key=lambda each: costs[each][0] / costs[each][1])
+    button = _find_worst(costs)
     print(f"buttons.growth: the worst of {len(costs)} is {button}", file=sys.stderr)
     against = f"{SMALL_CLUSTER_SIZE} organisations"
     return [compare("buttons.growth", [costs[button]], "ms", against=against, goal=3)]
 
 
+def _find_worst(costs: dict[str, Pair]) -> str:
+    return max(costs, key=lambda name: costs[name][0] / costs[name][1])
+
+
 async def _time_all_ballots(folder: Path, effort: Effort) -> dict[str, Pair]:
+    """Return each button's milliseconds in the large cluster and in the small one.
+
+    The worst of each stage is measured again for longer, until it stays the worst.
+    """
     costs = {}
     async with (
         _open_cluster(folder / "large", effort.scale(ORGANISATIONS)) as large,
@@ -58,13 +68,21 @@ async def _time_all_ballots(folder: Path, effort: Effort) -> dict[str, Pair]:
             typed = code_of(ballot, VOTER_ID)
             code = TextMessage(typed, html=typed)
             events = {repr(each): (in_large[each], in_small[each]) for each in in_large}
-            for name, (for_large, for_small) in (events | {"a typed code": (code, code)}).items():
-                pairs = [
+            events["a typed code"] = code, code
+
+            async def time_in_turns(name: str, repeats: int) -> list[Pair]:
+                for_large, for_small = events[name]
+                return [
                     (await _time(large, account, for_large), await _time(small, account, for_small))
-                    for _ in range(effort.scale(REPEATS))
+                    for _ in range(effort.scale(repeats))
                 ]
-                large_times, small_times = zip(*pairs, strict=True)
-                costs[f"{stage}: {name}"] = min(large_times), min(small_times)
+
+            by_name = {name: medians(await time_in_turns(name, REPEATS)) for name in events}
+            confirmed = set()
+            while (worst := _find_worst(by_name)) not in confirmed:
+                by_name[worst] = medians(await time_in_turns(worst, REPEATS_OF_WORST))
+                confirmed.add(worst)
+            costs.update({f"{stage}: {name}": pair for name, pair in by_name.items()})
 
         for kind, procedure in product(KINDS, (Procedure.OPEN, Procedure.SECRET)):
             fields, choices = KINDS[kind]

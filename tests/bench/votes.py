@@ -50,7 +50,7 @@ async def measure_throughput(effort: Effort) -> list[Result]:
     costs = [(each["Veche"], each[echo]) for each in cost_rounds]
     return [
         compare("vote.throughput", rates, "a second", against=echo),
-        compare("vote.cost", costs, "ms", against=echo),
+        compare("vote.cost", costs, "ms", against=echo, goal=3),
     ]
 
 
