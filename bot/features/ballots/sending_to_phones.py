@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
+from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Ballot, Meeting
@@ -36,8 +37,16 @@ def voting_notice(context: Context, ballot: Ballot) -> Screen:
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
-    """Return the queued notice with the ballot's present words; False if the voting is over."""
-    ballot = context.store.ballots.get(subject.id)
+    """Return the queued notice with the ballot's present words; False if the voting is over.
+
+    All who are sent it together get the same screen, which the outbox then renders once.
+    """
+    build = partial(_build_current_notice, context, subject.id)
+    return context.store.load_once(("hall notice", subject.id, context.now), build)
+
+
+def _build_current_notice(context: Context, ballot_id: int) -> bool | Screen:
+    ballot = context.store.ballots.get(ballot_id)
     meeting = context.store.meetings.get(ballot.meeting_id)
     if not is_taking_votes(context, meeting, ballot):
         return False

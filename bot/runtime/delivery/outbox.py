@@ -547,8 +547,19 @@ def _apply_before_send(
     decision = check(context, message.person_id, Subject.from_key(message.key))
     if not isinstance(decision, Screen):
         return message.body if decision else None
-    sender_id = RenderedScreen.from_json(message.body).sender_id
-    rendered = context.renderer.render_message(
-        decision, Language(message.language), today=context.today, sender_id=sender_id
-    )
-    return rendered.to_json()
+    sender_id = _load_body(message.body).sender_id
+    return _render_once(context, decision, Language(message.language), sender_id)
+
+
+def _render_once(context: Context, screen: Screen, language: Language, sender_id: int) -> str:
+    """Return a screen as a message's body. The messages of one claim that share it share that."""
+
+    def render() -> tuple[Screen, str]:
+        rendered = context.renderer.render_message(
+            screen, language, today=context.today, sender_id=sender_id
+        )
+        return screen, rendered.to_json()  # while the screen is kept, no other can get its id
+
+    key = ("message body", id(screen), language, sender_id, context.now)
+    _screen, body = context.store.load_once(key, render)
+    return body

@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import attendance, ballots, votes
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.ballots import sending_to_phones
 from bot.features.ballots.sending_to_phones import send_ballot
 from bot.features.meetings import services as meetings
 from bot.features.minutes import services as minutes
@@ -28,8 +29,11 @@ from bot.framework.permissions import Actor, Role
 from bot.framework.records import copies, responses
 from bot.framework.records.models import Subject
 from bot.framework.records.newcomers import tell_newcomers
-from bot.framework.request import JobContext, Request, Sender
+from bot.framework.rendering import Renderer
+from bot.framework.request import Context, JobContext, Request, Sender
 from bot.lib.address import EMAIL, TELEGRAM, telegram_address
+from bot.runtime.delivery.outbox import prepare_message
+from storage.outbox import QueuedMessage
 from storage.store import Store
 from tests.support import engines
 from tests.support.statements import count_statements
@@ -123,6 +127,37 @@ async def notify_cluster(folder: Path, size: int) -> tuple[Counter[str], dict[st
             return statements, {row[0]: row[1] for row in rows.fetchall()}
     finally:
         await database.close()
+
+
+async def test_ballot_for_the_hall_is_rendered_once_for_each_language_when_sent(
+    tmp_path: Path, monkeypatch
+):
+    languages, bodies = [], []
+    render_message = Renderer.render_message
+
+    def count(renderer: Renderer, screen, language: Language, **options):
+        languages.append(language)
+        return render_message(renderer, screen, language, **options)
+
+    def send_and_claim(request: Request, meeting: Meeting, ballot: Ballot) -> None:
+        sending_to_phones.send_ballot(request, meeting, ballot)
+        context = Context(request.now, request.store, request.app)
+        rows = request.store.sql.all_unnamed(
+            """SELECT o.id, person_id, language, kind, key, body
+            FROM outbox o JOIN people p ON p.id = person_id WHERE kind = 'hall ballot'"""
+        )
+        with monkeypatch.context() as patch:
+            patch.setattr(Renderer, "render_message", count)
+            for row in rows:
+                fields = {name: row[name] for name in row.keys()}  # noqa: SIM118 - not a dict
+                bodies.append((prepare_message(context, QueuedMessage(**fields)), row["body"]))
+
+    monkeypatch.setitem(globals(), "send_ballot", send_and_claim)
+    await notify_cluster(tmp_path / "cluster", 12)
+
+    assert sorted(languages) == [Language.EN, Language.RU]
+    assert len(bodies) == 6
+    assert all(sent == queued for sent, queued in bodies)
 
 
 async def test_statement_count_does_not_grow_with_the_cluster(tmp_path: Path):
