@@ -51,6 +51,11 @@ class AbsenteeRepository(Repository):
         rows = self._sql.all("list_absentee_roll", id=vote_id)
         return {row["organisation_id"]: bool(row["has_vote"]) for row in rows}
 
+    def filter_on_roll(self, vote_id: int, organisation_ids: Collection[int]) -> set[int]:
+        """Return those of the organisations that `list_roll` has, without reading all of it."""
+        ids = json.dumps(list(organisation_ids))
+        return {row[0] for row in self._sql.all("filter_on_absentee_roll", id=vote_id, ids=ids)}
+
     def list_informed_ids(self, vote_id: int) -> set[int]:
         """Return the people of the organisations on a vote's roll who can vote for none of them."""
         return {row["person_id"] for row in self._sql.all("list_absentee_informed_ids", id=vote_id)}

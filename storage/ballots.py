@@ -283,8 +283,14 @@ class VoteRepository(Repository):
 
     def count_turnout(self, ballot_id: int) -> tuple[int, int]:
         """Return how many organisations have voted, and how many have a vote."""
-        row = self._sql.one("count_turnout", ballot_id=ballot_id)
+        row = self._sql.load_once(
+            ("turnout", ballot_id), lambda: self._sql.one("count_turnout", ballot_id=ballot_id)
+        )
         return row["voted"], row["eligible"]
+
+    def count_entries(self, ballot_id: int) -> int:
+        """Return the length of `list_roll`."""
+        return int(self._sql.value("count_roll_entries", ballot_id=ballot_id))
 
     def count_roll(self, ballot_id: int) -> RollCounts:
         """Return more than `count_turnout` does, at the price of a join."""

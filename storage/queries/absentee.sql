@@ -40,6 +40,12 @@ SELECT r.organisation_id, max(CASE WHEN r.is_left_out = 0 AND b.cancel_reason IS
 FROM ballots b JOIN ballot_rolls r ON r.ballot_id = b.id
 WHERE b.meeting_id = :id GROUP BY r.organisation_id ORDER BY r.organisation_id;
 
+-- name: filter_on_absentee_roll
+-- List those of the organisations in the JSON array :ids that are on a roll of an absentee vote, even if left out.
+SELECT r.organisation_id FROM ballot_rolls r
+WHERE r.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+    AND EXISTS (SELECT 1 FROM ballots b WHERE b.id = r.ballot_id AND b.meeting_id = :id);
+
 -- name: list_absentee_informed_ids
 -- List the people of the organisations on an absentee vote's rolls who can vote on none of its questions.
 SELECT l.person_id

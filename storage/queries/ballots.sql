@@ -162,6 +162,10 @@ SELECT count(*) AS eligible,
 FROM ballot_rolls r LEFT JOIN votes v ON v.ballot_id = r.ballot_id AND v.organisation_id = r.organisation_id
 WHERE r.ballot_id = :ballot_id AND r.is_left_out = 0;
 
+-- name: count_roll_entries$
+-- Count the organisations on a ballot's roll, including those that were left out.
+SELECT count(*) FROM ballot_rolls WHERE ballot_id = :ballot_id;
+
 -- name: count_turnout^
 -- Count how many organisations have voted, and how many have a vote.
 SELECT (SELECT count(*) FROM votes WHERE ballot_id = :ballot_id) AS voted,

@@ -187,8 +187,9 @@ def _with_voting_organisations(
     heading = rendered.heading
     if about.type != "absentee_vote" or not heading or not any(map(_is_answer, rendered.actions)):
         return rendered
-    roll = store.absentee_votes.list_roll(about.id)
-    ids = [each for each in store.organisations.list_acting_ids(person_id) if each in roll]
+    acting_ids = store.organisations.list_acting_ids(person_id)
+    on_roll = store.absentee_votes.filter_on_roll(about.id, acting_ids)
+    ids = [each for each in acting_ids if each in on_roll]
     if not ids:
         return rendered
     names = "\n".join(each.name for each in store.organisations.get_many(ids).values())

@@ -108,11 +108,15 @@ def name_representatives(
 
 def _compare(context: Context, ballot: Ballot, last: Ballot) -> _Changes:
     store = context.store
+    new_roll = store.votes.list_roll_difference(ballot.id, last.id)
+    if not new_roll and store.votes.count_entries(ballot.id) == store.votes.count_entries(last.id):
+        return _Changes(added=[], removed=[], listed=[])  # spares the usual case a second search
+
     old_roll = store.votes.list_roll_difference(last.id, ballot.id)
     old_entries = {entry.organisation_id: entry for entry in old_roll}
     added = []
     with_new_people = []
-    for entry in store.votes.list_roll_difference(ballot.id, last.id):
+    for entry in new_roll:
         old_entry = old_entries.pop(entry.organisation_id, None)
         if old_entry is None:
             added.append(entry)
