@@ -13,6 +13,7 @@ import gc
 import sys
 import time
 import traceback
+from dataclasses import replace
 
 from structlog.testing import capture_logs
 
@@ -35,6 +36,7 @@ from tests.bench import (
 )
 from tests.bench.effort import FULL, QUICK, Effort
 from tests.bench.fallbacks import check_no_fallback
+from tests.bench.features import figures, files, issuing
 from tests.bench.results import Result, format_row, format_table, write_report
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -63,6 +65,12 @@ BENCHMARKS = {
     "read.message": reading.measure,
     "group.presses": groups.measure,
     "hostile.interactive_p99": hostile.measure,
+    "actions.usual": figures.measure_usual,
+    "actions.organisations": figures.measure_organisations,
+    "actions.items": figures.measure_items,
+    "actions.worst": figures.report_worst,
+    "files": files.measure,
+    "issuing": issuing.measure_issue,
     "failover.kill": recovery.measure_failover,
     "chaos.lost": recovery.measure_chaos,
 }
@@ -72,6 +80,9 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="make bench", epilog=f"names: {', '.join(BENCHMARKS)}")
     parser.add_argument("prefix", nargs="*", help="run only the names that start like this")
     parser.add_argument("--quick", action="store_true", help="only check that the benchmarks run")
+    parser.add_argument(
+        "--only", default="", metavar="PATTERN", help="time only the `actions` that match it"
+    )
     options = parser.parse_args()
     names = [name for name in BENCHMARKS if name.startswith(tuple(options.prefix or [""]))]
     if not names:
@@ -79,15 +90,16 @@ def main() -> int:
     for package in ("bot", "storage"):  # the baselines' libraries are compiled too
         compileall.compile_dir(ROOT / package, quiet=1)
     gc.freeze()  # or this process's own garbage collections would be measured as latency
+    effort = replace(QUICK if options.quick else FULL, pattern=options.only)
     results, failures = [], []
     for name in names:
         try:
-            results += asyncio.run(run_benchmark(name, QUICK if options.quick else FULL))
+            results += asyncio.run(run_benchmark(name, effort))
         except Exception:  # noqa: BLE001 - the other benchmarks can still run
             traceback.print_exc()
             failures.append(name)
     print(f"\n{format_table(results)}")
-    if not (options.prefix or options.quick):
+    if not (options.prefix or options.quick or options.only):
         write_report(results, ROOT / "build" / "bench.json")
     if failures:
         print(f"Could not be run: {', '.join(failures)}", file=sys.stderr)

@@ -16,6 +16,8 @@ class Effort:
     rounds: int
     share: float
     """The part of the usual number of samples to take."""
+    pattern: str = ""
+    """A regular expression that selects the scripts of the benchmark of every feature."""
 
     def scale(self, amount: int) -> int:
         return max(1, round(amount * self.share))

@@ -1,0 +1,119 @@
+"""Measures every script at one size. The benchmarks of one process share the results."""
+
+from __future__ import annotations
+
+import gc
+import re
+from dataclasses import dataclass, field
+
+from tests.bench.effort import Effort
+from tests.bench.features import console, scenarios
+from tests.bench.features.checkpoint import Checkpoint
+from tests.bench.features.clusters import Size, open_cluster
+from tests.bench.features.discovery import open_finder
+from tests.bench.features.meter import Cost, measure_press
+from tests.bench.features.players import ChatPlayer, NotReachedError, WebPlayer
+from tests.bench.features.scripts import CHAT, CONSOLE, WEBSITE, Script, describe
+from tests.support.crawl.chat import route_name
+from tests.support.crawl.cluster import Cluster
+from tests.support.crawl.roles import Role
+from tests.support.plugins import ALL_FEATURES
+from tests.support.web_client import telegram_user_browser
+
+USUAL = Size(organisations=30, items=10)
+_ROLE_NAMES = {
+    Role.ORGANISER: "staff",
+    Role.SECOND_ORGANISER: "staff",
+    Role.APPLICANT: "stranger",
+    Role.OUTSIDER: "stranger",
+    Role.STRANGER: "stranger",
+}
+"""Everybody else is a member."""
+
+
+@dataclass(frozen=True)
+class Action:
+    who: str
+    """One of staff, member and stranger."""
+    interface: str
+    script: str
+    step: str = ""
+
+    def __str__(self) -> str:
+        return f"{self.who}, {self.interface}: {self.script} {self.step}".strip()
+
+
+@dataclass
+class Run:
+    size: Size
+    press_seconds: float
+    costs: dict[Action, Cost] = field(default_factory=dict)
+    failures: list[str] = field(default_factory=list)
+    """The scripts that could not be played to their end, with the reasons."""
+    reached: set[str] = field(default_factory=set)
+    """The names of routes, forms and commands."""
+
+
+RUNS: dict[Size, Run] = {}
+_scripts: list[Script] = []
+
+
+async def run_size(size: Size, effort: Effort) -> Run:
+    """Return the run at this size, and make it if this process has none."""
+    if size not in RUNS:
+        scripts = await _list_scripts(effort)
+        run = Run(size, await measure_press())
+        async with open_cluster(size) as cluster:
+            await play_all(cluster, scripts, run)
+            if re.search(effort.pattern, CONSOLE):
+                async for name, cost in console.run_commands(cluster):
+                    run.costs[Action("staff", CONSOLE, name)] = cost
+                    run.reached.add("export" if name.startswith("export") else name)
+        RUNS[size] = run
+    return RUNS[size]
+
+
+async def _list_scripts(effort: Effort) -> list[Script]:
+    """Finding them runs each once, so no later measurement includes the loading of code."""
+    if not _scripts:
+        routes = [
+            each for each in ALL_FEATURES.routes if re.search(effort.pattern, route_name(each))
+        ]
+        async with open_cluster(USUAL) as cluster:
+            with open_finder(cluster) as finder:
+                found = list(finder.find(routes[:: round(1 / effort.share)]))
+        written = [*scenarios.SCRIPTS, *scenarios.list_long_messages()]
+        _scripts.extend(found)
+        _scripts.extend(each for each in written if re.search(effort.pattern, each.name))
+        _scripts.extend(scenarios.list_long_answers(found))
+        _scripts.sort(key=lambda script: not script.is_read_only)
+    return _scripts
+
+
+async def play_all(cluster: Cluster, scripts: list[Script], run: Run) -> None:
+    """Play each script in each of its interfaces, on the cluster as it is now."""
+    roles = {script.role for script in scripts if WEBSITE in script.interfaces}
+    browsers = {role: await telegram_user_browser(cluster, role.value) for role in roles}
+    players = {CHAT: ChatPlayer(cluster, run.size), WEBSITE: WebPlayer(cluster, run.size, browsers)}
+    checkpoint = await Checkpoint.save(cluster)
+    gc.collect()
+    gc.freeze()  # as the bot does after its start
+    for script in scripts:
+        who = _ROLE_NAMES.get(script.role, "member")
+        for interface in script.interfaces:
+            if not script.is_read_only:
+                await checkpoint.restore()
+            try:
+                async for step, cost in players[interface].play(script):
+                    run.costs[Action(who, interface, script.name, step)] = cost
+            except NotReachedError as error:
+                run.failures.append(f"{Action(who, interface, script.name)}: {error}")
+            else:
+                run.reached.update(map(describe, script.steps), [f"form {script.form}"])
+    await checkpoint.restore()
+
+
+def list_unreached(run: Run) -> list[str]:
+    names = [*map(route_name, ALL_FEATURES.routes), *console.list_commands()]
+    names += [f"form {route.form.name}" for route in ALL_FEATURES.forms]
+    return [name for name in names if name not in run.reached]
