@@ -5,6 +5,7 @@ from __future__ import annotations
 import csv
 import sys
 from dataclasses import replace
+from functools import partial
 
 from tests.bench.effort import Effort
 from tests.bench.features.clusters import Size
@@ -13,8 +14,6 @@ from tests.bench.results import Result, format_row
 from tests.support.paths import ROOT
 
 MEMBER_HOLD_GOAL, STAFF_HOLD_GOAL, GROWTH_GOAL = 40, 100, 12
-LEAST_PRESSES, LEAST_MEGABYTES = 3, 4
-"""A usual cost below these counts as this much in a ratio, which would otherwise be noise."""
 WORST_COUNT = 10
 ALL_ACTIONS = ROOT / "build" / "actions.csv"
 
@@ -46,17 +45,10 @@ async def _measure_growth(name: str, size: Size, effort: Effort) -> list[Result]
     usual, large = await run_size(USUAL, effort), await run_size(size, effort)
     times, memories = [], []
     for action in usual.costs.keys() & large.costs.keys():
-        before, after = usual.costs[action], large.costs[action]
-        against = f"the usual size, {action}"
-        usual_seconds = max(before.seconds, LEAST_PRESSES * usual.press_seconds)
-        milliseconds = 1000 * after.seconds
-        times.append(
-            Result(f"{name}.time", milliseconds, "ms", GROWTH_GOAL, against, 1000 * usual_seconds)
-        )
-        usual_megabytes = max(before.megabytes, LEAST_MEGABYTES)
-        memories.append(
-            Result(f"{name}.memory", after.megabytes, "MB", GROWTH_GOAL, against, usual_megabytes)
-        )
+        before, after = usual.get_baseline(action), large.costs[action]
+        compare = partial(Result, goal=GROWTH_GOAL, against=f"the usual size, {action}")
+        times.append(compare(f"{name}.time", after.seconds, "s", baseline=before.seconds))
+        memories.append(compare(f"{name}.memory", after.megabytes, "MB", baseline=before.megabytes))
     return [
         _longest_hold(f"{name}.member_hold", large, MEMBER_HOLD_GOAL, is_staff=False),
         _pick_worst(times),

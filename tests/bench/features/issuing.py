@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
 from pathlib import Path
 
-from tests.bench.effort import Effort
+from tests.bench.effort import FULL, Effort
 from tests.bench.features.meter import measure, measure_press
 from tests.bench.features.records import add_organisations, hold_meeting
 from tests.bench.features.seeded import SEED
-from tests.bench.results import Pair, Result, compare, medians
+from tests.bench.results import Pair, Result, compare, format_row, medians
 from tests.support import users
 from tests.support.steps.minutes import person_id, review_minutes
 from tests.support.steps.people import admit_organisation, register_organisers
@@ -49,3 +50,7 @@ async def _issue(folder: Path, effort: Effort) -> tuple[Pair, Pair]:
         await world.close()
     press_seconds = await measure_press()
     return (cost.seconds, press_seconds), (cost.hold_seconds, press_seconds)
+
+
+if __name__ == "__main__":
+    print(*map(format_row, asyncio.run(measure_issue(FULL))), sep="\n")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import gc
 import re
-from dataclasses import dataclass, field
+from dataclasses import astuple, dataclass, field, replace
 
 from tests.bench.effort import Effort
 from tests.bench.features import console, scenarios
@@ -21,6 +21,9 @@ from tests.support.plugins import ALL_FEATURES
 from tests.support.web_client import telegram_user_browser
 
 USUAL = Size(organisations=30, items=10)
+LEAST_PRESSES, LEAST_MEGABYTES = 3, 4
+"""A usual cost below these counts as this much in a ratio, which would otherwise be noise."""
+MAX_REPEATED_SCRIPTS = 12
 _ROLE_NAMES = {
     Role.ORGANISER: "staff",
     Role.SECOND_ORGANISER: "staff",
@@ -53,6 +56,17 @@ class Run:
     reached: set[str] = field(default_factory=set)
     """The names of routes, forms and commands."""
 
+    def add(self, action: Action, cost: Cost) -> None:
+        """Keep the least of an action's measurements, since a disturbance only adds to one."""
+        earlier = self.costs.get(action, cost)
+        self.costs[action] = Cost(*map(min, astuple(earlier), astuple(cost)))
+
+    def get_baseline(self, action: Action) -> Cost:
+        """Return what the action's cost at a larger size is divided by."""
+        cost = self.costs[action]
+        seconds = max(cost.seconds, LEAST_PRESSES * self.press_seconds)
+        return replace(cost, seconds=seconds, megabytes=max(cost.megabytes, LEAST_MEGABYTES))
+
 
 RUNS: dict[Size, Run] = {}
 _scripts: list[Script] = []
@@ -65,6 +79,7 @@ async def run_size(size: Size, effort: Effort) -> Run:
         run = Run(size, await measure_press())
         async with open_cluster(size) as cluster:
             await play_all(cluster, scripts, run)
+            await _repeat_deciding(cluster, scripts, run, effort.rounds - 1)
             if re.search(effort.pattern, CONSOLE):
                 async for name, cost in console.run_commands(cluster):
                     run.costs[Action("staff", CONSOLE, name)] = cost
@@ -90,6 +105,38 @@ async def _list_scripts(effort: Effort) -> list[Script]:
     return _scripts
 
 
+async def _repeat_deciding(cluster: Cluster, scripts: list[Script], run: Run, times: int) -> None:
+    """Play the scripts that decide a figure again, until only repeated ones decide them."""
+    by_name = {
+        (_name_role(each), each.name, where): each for each in scripts for where in each.interfaces
+    }
+    repeated = set()
+    while times and len(repeated) < MAX_REPEATED_SCRIPTS:
+        names = {(each.who, each.script, each.interface) for each in _list_deciding(run)} - repeated
+        if not names:
+            return
+        repeated |= names
+        again = [replace(by_name[name], interfaces=name[-1:]) for name in sorted(names)]
+        await play_all(cluster, again * times, run)
+
+
+def _list_deciding(run: Run) -> list[Action]:
+    costs = run.costs
+    of_staff = {action for action in costs if action.who == "staff"}
+    rankings = [{action: costs[action].hold_seconds for action in costs.keys() - of_staff}]
+    if run.size == USUAL:
+        rankings.append({action: costs[action].hold_seconds for action in of_staff})
+    else:
+        usual = {each: RUNS[USUAL].get_baseline(each) for each in costs.keys() & RUNS[USUAL].costs}
+        rankings.append({each: costs[each].seconds / usual[each].seconds for each in usual})
+        rankings.append({each: costs[each].megabytes / usual[each].megabytes for each in usual})
+    return [max(ranking, key=ranking.get) for ranking in rankings if ranking]
+
+
+def _name_role(script: Script) -> str:
+    return _ROLE_NAMES.get(script.role, "member")
+
+
 async def play_all(cluster: Cluster, scripts: list[Script], run: Run) -> None:
     """Play each script in each of its interfaces, on the cluster as it is now."""
     roles = {script.role for script in scripts if WEBSITE in script.interfaces}
@@ -99,13 +146,13 @@ async def play_all(cluster: Cluster, scripts: list[Script], run: Run) -> None:
     gc.collect()
     gc.freeze()  # as the bot does after its start
     for script in scripts:
-        who = _ROLE_NAMES.get(script.role, "member")
+        who = _name_role(script)
         for interface in script.interfaces:
             if not script.is_read_only:
                 await checkpoint.restore()
             try:
                 async for step, cost in players[interface].play(script):
-                    run.costs[Action(who, interface, script.name, step)] = cost
+                    run.add(Action(who, interface, script.name, step), cost)
             except NotReachedError as error:
                 run.failures.append(f"{Action(who, interface, script.name)}: {error}")
             else:
