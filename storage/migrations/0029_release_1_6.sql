@@ -290,3 +290,9 @@ WHERE reason IN ('mailbox full', 'deferred', 'doubtful', 'refused', 'unconfirmed
 -- =============================================================================
 
 CREATE INDEX cards_live ON cards (subject_type, subject_id) WHERE is_live = 1;
+
+-- =============================================================================
+-- A representative's minutes are found without reading all organisations
+-- =============================================================================
+
+CREATE INDEX organisations_merged ON organisations (merged_into_id) WHERE merged_into_id IS NOT NULL;

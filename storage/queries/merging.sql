@@ -126,7 +126,6 @@ WHERE signed_by IS NULL AND (asked_id = :source_id OR issued_by = :source_id);
 -- name: mark_organisation_merged!
 -- Mark the duplicate as merged into the survivor, and free its INN. It keeps its names for closed rolls, votes and
 -- minutes. Organisations that were merged into it earlier follow, so that merged_into_id is never a chain.
--- Full scan: once for a merge.
 UPDATE organisations SET merged_into_id = :survivor_id, status = 'former', status_reason = NULL, inn = NULL
 WHERE id = :duplicate_id OR merged_into_id = :duplicate_id;
 

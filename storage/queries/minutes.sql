@@ -155,7 +155,7 @@ INSERT INTO minutes_files (meeting_id, edition, language, file) VALUES (:meeting
 
 -- name: list_minutes_readers
 -- List the people of the organisations in the JSON array :ids, or on the rolls of :ballot_ids. A merged one has its successor's.
--- Full scan: mergers have no index, and 3,000 organisations take a millisecond.
+-- Full scan: it is usually asked about all organisations, and 3,000 take a millisecond.
 SELECT l.person_id, o.id, l.role FROM organisations o
 CROSS JOIN listings l
 WHERE l.organisation_id = COALESCE(o.merged_into_id, o.id) AND l.ended_at IS NULL
@@ -171,7 +171,6 @@ ORDER BY o.id, l.id;
 
 -- name: list_represented_organisation_ids
 -- List the organisations for which a person now acts, and those that were merged into them.
--- Full scan: mergers have no index, and 3,000 organisations take a millisecond.
 SELECT o.id FROM listings l CROSS JOIN organisations o
 WHERE l.person_id = :person_id AND l.ended_at IS NULL AND l.role <> 'contact'
     AND (o.id = l.organisation_id OR o.merged_into_id = l.organisation_id)

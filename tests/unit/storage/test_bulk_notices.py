@@ -135,7 +135,7 @@ async def test_ballot_for_the_hall_is_rendered_once_for_each_language_when_sent(
     languages, bodies = [], []
     render_message = Renderer.render_message
 
-    def count(renderer: Renderer, screen, language: Language, **options):
+    def count(renderer: Renderer, screen, language: Language, **options: object):
         languages.append(language)
         return render_message(renderer, screen, language, **options)
 
