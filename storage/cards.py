@@ -84,6 +84,10 @@ class ChatCard(NewCard):
     def subject(self) -> Subject:
         return Subject(self.subject_type, self.subject_id)
 
+    def identify_text(self) -> ChatCard:
+        """Return a value that is equal for the messages into which one long text was split."""
+        return replace(self, id=0, message_id=0, part_number=0, version=0, digest="", due_at=None)
+
 
 class CardRepository(Repository):
     """Tracks which message shows which record, until it shows something else."""
@@ -149,6 +153,16 @@ class CardRepository(Repository):
         self._sql.change(
             "mark_cards_of_people_stale", **_about(subject), now=now, ids=json.dumps(list(ids))
         )
+
+    def mark_business_stale(
+        self, meeting_id: int, runner_ids: Collection[int], now: datetime
+    ) -> None:
+        """Ask for the pages of a meeting's items and ballots to be redrawn, unless they have marks.
+
+        A counted ballot's notice has become its page too, with more buttons for `runner_ids`.
+        """
+        ids = json.dumps(list(runner_ids))
+        self._sql.change("mark_cards_of_business_stale", meeting_id=meeting_id, ids=ids, now=now)
 
     def move_pages(self, subject: Subject, new_id: int, page: str, now: datetime) -> None:
         """Have the pages of a record redrawn as this `page` of the record that has replaced it."""

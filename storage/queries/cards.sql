@@ -39,6 +39,20 @@ UPDATE cards SET due_at = :now, version = version + 1
 WHERE subject_type = :subject_type AND subject_id = :subject_id
     AND (page <> '' OR :only_pages = 0) AND (has_marks = 0 OR :keeps_marks = 0);
 
+-- name: mark_cards_of_business_stale!
+-- Ask for the pages of a meeting's items and ballots to be redrawn, and these people's notices of its counted ballots.
+UPDATE cards SET due_at = :now, version = version + 1
+WHERE has_marks = 0 AND id IN (
+    SELECT c.id FROM agenda_items i CROSS JOIN cards c
+    WHERE i.meeting_id = :meeting_id AND c.subject_type = 'agenda_item' AND c.subject_id = i.id AND c.page <> ''
+    UNION ALL
+    SELECT c.id FROM ballots b CROSS JOIN cards c
+    WHERE b.meeting_id = :meeting_id AND c.subject_type = 'ballot' AND c.subject_id = b.id AND (
+        c.page <> ''
+        OR (b.verdict IS NOT NULL AND c.person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)))
+    )
+);
+
 -- name: move_card_pages!
 -- Turn the pages of a record into a page of the one that has replaced it, and ask for them to be redrawn.
 UPDATE cards SET subject_id = :new_id, page = :page, due_at = :now, version = version + 1

@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from functools import partial
+from functools import cache, partial
 
 import structlog
 
 from bot.channels.telegram.edit_locks import EditLocks
 from bot.channels.telegram.sender import TelegramSender
 from bot.framework.rendered import RenderedScreen
-from bot.framework.request import Sender
+from bot.framework.request import Request, Sender
 from bot.lib.address import telegram_address
 from bot.lib.threads import finish_or_cancel
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
@@ -34,6 +34,9 @@ MAX_CARDS_PER_PASS = 20
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 
 log = structlog.get_logger("veche.live_cards")
+
+_Draw = Callable[[], Awaitable[dict[int, RenderedScreen]]]
+"""Draws the messages of one text, and returns their contents by card id."""
 
 
 @dataclass(frozen=True)
@@ -119,18 +122,32 @@ class LiveCardUpdater(SleepingWorker):
             del self._up_to_date_in[closed_id]
 
         cards_to_check = [card for card in cards if self._up_to_date_in.get(card.id) != state]
+        due_by_text: dict[ChatCard, list[ChatCard]] = {}
         for card in cards_to_check:
             if card.id not in busy_ids and self._is_due(card, now):
-                self._checked_at[card.id] = now
-                task = asyncio.create_task(self._refresh_or_close(card, now, state))
-                self._refresh_tasks[card.id] = task
-                task.add_done_callback(partial(self._on_refresh_done, card))
+                due_by_text.setdefault(card.identify_text(), []).append(card)
+        for parts in due_by_text.values():
+            self._start_refreshing(parts, now, state)
         if is_any_stale:
             return now
         if not cards:
             return None
         check_times = [self._last_seen_at(card) + REFRESH_INTERVAL for card in cards_to_check]
         return earliest(state.minute + CLOCK_STEP, *check_times)
+
+    def _start_refreshing(self, parts: list[ChatCard], now: datetime, state: _ClusterState) -> None:
+        """Refresh the messages of one text, which is drawn once for them all."""
+        reader = Sender(telegram_address(parts[0].telegram_id), name="")
+
+        def draw_parts(request: Request) -> dict[int, RenderedScreen]:
+            return {card.id: draw_card(request, card) for card in parts}
+
+        draw = cache(lambda: asyncio.create_task(self._read_as(reader, draw_parts)))
+        for card in parts:
+            self._checked_at[card.id] = now
+            task = asyncio.create_task(self._refresh_or_close(card, draw, now, state))
+            self._refresh_tasks[card.id] = task
+            task.add_done_callback(partial(self._on_refresh_done, card))
 
     def _last_seen_at(self, card: ChatCard) -> datetime:
         return max(card.shown_at, self._checked_at.get(card.id, card.shown_at))
@@ -141,10 +158,12 @@ class LiveCardUpdater(SleepingWorker):
             return True
         return abs(now - self._last_seen_at(card)) >= REFRESH_INTERVAL  # the clock can go back
 
-    async def _refresh_or_close(self, card: ChatCard, now: datetime, state: _ClusterState) -> None:
+    async def _refresh_or_close(
+        self, card: ChatCard, draw: _Draw, now: datetime, state: _ClusterState
+    ) -> None:
         """Refresh a card; close it after an unexpected error, which would recur on every pass."""
         try:
-            await self._refresh(card, now, state)
+            await self._refresh(card, draw, now, state)
         except DatabaseUnavailableError:
             raise
         except Exception as error:
@@ -153,14 +172,15 @@ class LiveCardUpdater(SleepingWorker):
             )
             await self._close(card)
 
-    async def _refresh(self, card: ChatCard, now: datetime, state: _ClusterState) -> None:
+    async def _refresh(
+        self, card: ChatCard, draw: _Draw, now: datetime, state: _ClusterState
+    ) -> None:
         chat_id = card.telegram_id
         if delay := self._rate_limiter.edit_delay(chat_id):
             if card.is_watched:
                 return
             await self._rate_limiter.sleep(delay)
-        reader = Sender(telegram_address(chat_id), name="")
-        content = await self._read_as(reader, partial(draw_card, card=card))
+        content = (await draw())[card.id]
         is_watched = card.is_watched and bool(content.live) and now - card.shown_at < LIVE_CARD_TTL
         drawn = replace(card, digest=content.content_hash(), due_at=None, is_watched=is_watched)
         drawn = replace(drawn, is_live=bool(content.live))  # a notice may become a card of staff

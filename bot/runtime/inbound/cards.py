@@ -28,7 +28,9 @@ def draw_card(request: Request, card: ChatCard) -> RenderedScreen:
     if card.has_secret_code:
         return _draw_remark_as_button(request, card)
     try:
-        rendered = _take_part(request, card, _render(request, card))
+        render = partial(_render_in_parts, request, card)
+        whole, parts = request.load_once(("card", card.identify_text()), render)
+        rendered = _take_part(request, card, whole, parts)
     except Refusal:
         return request.render(screen(Text("card-unavailable")), request.language)
     if card.is_permanent:
@@ -54,11 +56,20 @@ def _draw_remark_as_button(request: Request, card: ChatCard) -> RenderedScreen:
     return _lay_out(request, card, screen(buttons=[button])).as_permanent()
 
 
-def _take_part(request: Request, card: ChatCard, whole: RenderedScreen) -> RenderedScreen:
-    """Return what falls to this message. A text that has become shorter fills the last ones."""
-    if not _fits(card, whole.html):
-        whole = request.render(_point_to_page(request, card), request.language)
+def _render_in_parts(request: Request, card: ChatCard) -> tuple[RenderedScreen, list[str]]:
+    """Return a card's whole content, and the HTML of each message that it needs."""
+    whole = _render(request, card)
     parts = split_html(whole.html)
+    if len(parts) > card.part_count:
+        whole = request.render(_point_to_page(request, card), request.language)
+        parts = split_html(whole.html)
+    return whole, parts
+
+
+def _take_part(
+    request: Request, card: ChatCard, whole: RenderedScreen, parts: list[str]
+) -> RenderedScreen:
+    """Return what falls to this message. A text that has become shorter fills the last ones."""
     later_count = card.part_count - card.part_number
     if later_count >= len(parts):
         return request.render(screen(Text("card-see-below")), request.language)

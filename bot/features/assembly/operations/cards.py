@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from bot.features.assembly.models import Meeting, MeetingStage, filter_open
 from bot.features.home.my_tasks import redraw_staff_tasks
-from bot.framework.records.models import Record, Subject
+from bot.framework.records.models import Subject
 from bot.framework.request import Context
 
 
@@ -17,15 +17,8 @@ def redraw_business(context: Context, meeting_id: int) -> None:
     context.redraw_cards(
         Subject("meeting", meeting_id), only_pages=meeting.is_remote, keeps_marks=True
     )
-    ballots = context.store.ballots.list_for_meeting(meeting_id)
-    records: list[Record] = [*context.store.agenda.list_for(meeting_id), *ballots]
-    for record in records:
-        context.redraw_cards(record, only_pages=True, keeps_marks=True)
-    # A counted ballot's notice has become its page, with more buttons for those who run it.
     runner_ids = {*meeting.officer_ids, *context.store.organisers.list_ids()}
-    for ballot in ballots:
-        if ballot.verdict:
-            context.store.cards.mark_stale_for_people(Subject.of(ballot), runner_ids, context.now)
+    context.store.cards.mark_business_stale(meeting_id, runner_ids, context.now)
     redraw_minutes(context, meeting_id)
 
 
