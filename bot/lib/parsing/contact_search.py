@@ -26,10 +26,12 @@ _EXTENSION = (
     rf"[ ,;]{{0,2}}(?:\((?:{EXTENSION_LABEL})[ .]*\d+\)"
     rf"|(?:{EXTENSION_LABEL})[ .:=]*\d+(?!\d|{_SEPARATORS}\d))"
 )
+_WORD = re.compile(r"[^\W\d_]+")
+_SIGN_OF_CONTACT = re.compile(r"[\d@(\[]")
 _FRAGMENT = re.compile(
     rf"(?P<email>{_EMAIL})"
     rf"|(?P<number>{_GROUP}(?:{_SEPARATORS}\d+)*)(?P<extension>{_EXTENSION})?"
-    r"|[^\W\d_]+",
+    rf"|{_WORD.pattern}",
     re.IGNORECASE,
 )
 """An address, a run of digits that may hold several telephones, or a word."""
@@ -71,7 +73,13 @@ def name_key(name: str) -> str:
 
 def list_fragments(text: str) -> list[str]:
     """Split a text into addresses, runs of digits and words."""
-    return [match[0] for match in _FRAGMENT.finditer(text)]
+    fragments = []
+    for line in text.split("\n"):
+        if _SIGN_OF_CONTACT.search(line):
+            fragments += [match[0] for match in _FRAGMENT.finditer(line)]
+        else:  # as most lines are, and an erasure reads them all
+            fragments += _WORD.findall(line)
+    return fragments
 
 
 def has_contact(text: str) -> bool:

@@ -6,6 +6,7 @@ import pytest
 
 from bot.lib.parsing.contact_search import (
     has_contact,
+    list_fragments,
     list_keys,
     remove_all_contacts,
     remove_contacts,
@@ -73,3 +74,12 @@ def test_all_contacts_are_removed_and_other_numbers_stay():
     text = f"{kept} Тел. 8 (383) 200-00-00, доб. 5 или 200-11-22; anna (at) lad.example"
 
     assert remove_all_contacts(text) == f"{kept} Тел. […] или […]; […]"
+
+
+def test_fragments_are_found_in_lines_with_and_without_contacts() -> None:
+    text = "Спросить Орлову,\nanna (at) post.example или 200-11-22 доб. 5\nОрлова_Анна"
+    assert list_fragments(text) == [
+        *("Спросить", "Орлову"),
+        *("anna (at) post.example", "или", "200-11-22 доб. 5"),
+        *("Орлова", "Анна"),
+    ]
