@@ -173,7 +173,7 @@ class SeatRepository(Repository):
         return int(self._sql.value("find_last_voted_roll_version", meeting_id=meeting_id))
 
     def save(self, meeting_id: int, seats: Iterable[Seat]) -> None:
-        rows = to_json_rows(map(asdict, seats))
+        rows = to_json_rows(map(vars, seats))
         self._sql.change("upsert_seats", meeting_id=meeting_id, rows=rows)
 
     def count_business(self, meeting_id: int) -> None:

@@ -1,0 +1,63 @@
+"""Issuing, signing and redrawing minutes read and translate each thing only a few times."""
+
+from __future__ import annotations
+
+from unittest.mock import patch
+
+import pytest
+
+from bot.features.assembly.models import Meeting
+from bot.features.minutes import messages
+from bot.framework import i18n
+from tests.support.samples.minutes import CHAIR, IDS, add_members, hold_meeting, vote_by_hands
+from tests.support.statements import count_statements
+from tests.support.steps.minutes import issue_minutes, open_minutes, review_minutes
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+ITEMS = 6
+
+
+@pytest.fixture
+async def meeting(world: World) -> Meeting:
+    """Its resolutions are so long that a chat needs several messages for them."""
+    await add_members(world)
+    held = await hold_meeting(world, *(f"Вопрос {number}" for number in range(ITEMS)))
+    for number in range(1, ITEMS + 1):
+        question = f"Утвердить план {number} " + "и смету " * 100
+        await vote_by_hands(world, held, question, "+++++0-", item=number)
+    return held
+
+
+async def test_an_issue_reads_the_votes_twice_and_words_them_once(
+    world: World, meeting: Meeting
+) -> None:
+    await review_minutes(world, meeting)
+
+    with (
+        count_statements() as counts,
+        patch.object(i18n, "_format_message", wraps=i18n._format_message) as formatting,
+    ):
+        await world.presses_keys(ORGANISER, "form-send-minutes_issue")
+
+    assert counts["list_votes"] == 2 * ITEMS  # for the review's rehearsal, and for the issue
+    keys = [call.args[1] for call in formatting.call_args_list]
+    assert keys.count("minutes-entered-vote") < len(IDS) * ITEMS * 2  # for a chat and an email
+
+
+async def test_a_signature_draws_each_long_notice_once(world: World, meeting: Meeting) -> None:
+    await issue_minutes(world, meeting)
+    await open_minutes(world, meeting, CHAIR)
+    [(notices, parts)] = await world.rows(
+        """SELECT COUNT(DISTINCT outbox_id), COUNT(*) FROM cards
+        WHERE subject_type = 'minutes' AND outbox_id IS NOT NULL"""
+    )
+
+    with (
+        count_statements() as counts,
+        patch.object(messages, "notice", wraps=messages.notice) as building,
+    ):
+        await world.presses_keys(CHAIR, "minutes-sign")
+
+    assert notices <= building.call_count <= notices + 1 < parts  # a pass may end inside a text
+    assert counts["list_ballot_roll"] <= 2 * ITEMS  # to check each, and to register it
