@@ -9,7 +9,7 @@ from bot.framework.i18n import escape_user_text
 from bot.framework.screen import Linkified, Markup, Text
 from bot.lib.parsing.phone_and_email import format_phone
 
-_CONTACT = re.compile(r"([\w.+-]+@[\w-]+(?:\.[\w-]+)+|\+\d[\d ()-]{9,})")
+_CONTACT = re.compile(r"((?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+|\+\d[\d ()-]{9,})")
 
 
 def contact_text(text: str | None) -> Markup | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import itertools
 import sys
 import time
 from dataclasses import replace
@@ -18,10 +19,15 @@ from tests.support import typed_texts
 from tests.support.labels import ru
 
 REPEATS = 3
-VOTES = 300
+VOTES = 1200
+"""Twelve of them lie above the 99th percentile."""
 VOTES_PER_SECOND = 10
-PASTE_INTERVAL_SECONDS = 3
-"""Pasting any faster would meet the flood limit."""
+PASTE_INTERVAL_SECONDS = 3.0025
+"""Pasting any faster would meet the flood limit.
+
+It is no multiple of the time between two votes: a round's 40 pastes fall evenly between them. With
+exactly three seconds, either all would meet a vote or none would.
+"""
 MAX_MESSAGE_CHARS = 4096
 
 
@@ -89,8 +95,11 @@ def _longest_letter() -> str:
 
 
 async def _keep_pasting(api: StubApi, text: str) -> None:
-    while True:
-        await asyncio.gather(_paste(api, text), asyncio.sleep(PASTE_INTERVAL_SECONDS))
+    started_at = time.perf_counter()
+    for number in itertools.count():
+        due_at = started_at + number * PASTE_INTERVAL_SECONDS
+        await asyncio.sleep(due_at - time.perf_counter())
+        await _paste(api, text)
 
 
 async def _paste(api: StubApi, text: str) -> None:

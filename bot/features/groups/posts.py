@@ -73,8 +73,8 @@ MAX_LINE_CHARS = 300
 NEWS_TTL = timedelta(days=7)
 """How long a post that failed is still worth posting."""
 _PRIVATE_PATTERNS = (
-    r"https?://\S+|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*",  # a link
-    r"\S*@\S+",  # an email address or a Telegram name
+    r"https?://\S+|\b(?:[a-z\d-]{1,63}\.){1,9}[a-z]{2,}/\S*",  # a link
+    r"\S{0,100}@\S+",  # an email address or a Telegram name
     r"(?<!\d)(?<!\d )(?!\d{1,3}(?: \d{3})+\b(?![ -]\d))\+?\d(?:[ ()-]*\d){9,}",  # a phone number
     rf"\b(?:{PASSCODE})\b(?: {OF_ACCESS})?\W+\w*\d\w*",  # a passcode
 )

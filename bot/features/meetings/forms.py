@@ -69,7 +69,7 @@ GUESTS = "meeting_guests"
 COVERING_TEXT = "meeting_covering_text"
 
 _URL_WITHOUT_SCHEME = re.compile(r"(?<!\S)(?:[\w-]+\.)+[^\W\d_]{2,}(?=[/?:]\S|/?$)")
-_ADDRESS = re.compile(r"[^\s,;<>()]*@[^\s,;<>()]*")
+_ADDRESS = re.compile(r"(?<![^\s,;<>()])[^\s,;<>()]*@[^\s,;<>()]*")
 
 
 def _parse_title(text: str) -> str:

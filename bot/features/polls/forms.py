@@ -162,6 +162,8 @@ def _parse_dates(text: str, context: ParseContext) -> str:
     """Read future dates. One that the poll already has is accepted even if it has passed."""
     current = context.answers.get(DATES, "").splitlines()
     typed = _split_titles(DATES, text, context)
+    if len(typed) > 2 * MAX_OPTIONS:  # not worth reading; a few lines may only name the zone
+        raise Refusal("poll-too-many-options", most=MAX_OPTIONS)
     titles = [line for line in typed if line in current]
     new_lines = [line for line in typed if line not in current]
     titles += read_lines_checked(new_lines, _parse_line_of_dates, context.now)

@@ -25,15 +25,18 @@ def read_checked(
     Args:
         context: Its `now` is the time at which the text was written.
     """
+    read = require_target(form.read)
+    date_keys = {question.key for question in form.questions if question.has_dates}
+    if not date_keys:
+        return read(request, text, context)
     message = survey_dates(text)
     written_at = context.now
     her_context = replace(context, now=message.to_her_clock(written_at))
-    reading = require_target(form.read)(request, text, her_context)
+    reading = read(request, text, her_context)
     reading.unused = [line for line in reading.unused if not message.is_zone_note(line)]
     correction = "".join(list(filter(_corrects_date, reading.unused))[:1])
     if her_context.now.tzinfo is written_at.tzinfo:  # it is the cluster's own zone
         message = replace(message, zone="")
-    date_keys = {question.key for question in form.questions if question.has_dates}
     for answers in (reading.values, *reading.offers):
         for key in date_keys & answers.keys():
             answer = "\n".join(map(message.complete, answers[key].split("\n")))

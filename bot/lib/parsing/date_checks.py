@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from functools import cached_property
 from typing import cast
 from zoneinfo import ZoneInfo
 
@@ -53,6 +54,7 @@ _MORE_OF_HOUR = rf"^(?:\d\d?|{_NUMBER}|{words.PART_OF_HOUR})\b(?! (?:{words.COUN
 _TO_HOUR = rf"^{date_words.MINUTES_TO_HOUR} (?:\d\d?|{_NUMBER})\b"
 _ZONE = rf"\b(?:(?:utc|gmt|{date_words.MOSCOW}) ?[+-]\d\d?|utc|gmt|{any_of(date_words.ZONES)})\b"
 _WHOLE_HOURS_FROM_UTC = r"^(?:[+-](?:\d(?::00)?|(?:0\d|1[0-2])(?::?00)?)|z)$"
+_MONTH_NAME = rf"\b(?:{any_of(date_words.MONTHS_IN_ANY_CASE)})"
 _LOCAL = "local"
 _UNKNOWN = "unknown"
 
@@ -126,7 +128,7 @@ class MessageDates:
                 return each
         return None
 
-    def _find_other_weekday(self, tokens: dict[str, str], now: datetime) -> DateWords | None:
+    def _find_other_weekday(self, tokens: Mapping[str, str], now: datetime) -> DateWords | None:
         """Return "Wednesday 9 March" if that day was read, although it is a Tuesday."""
         days = list_possible_days(tokens, now)
         for each in self.dates:
@@ -136,7 +138,7 @@ class MessageDates:
                     return each
         return None
 
-    def _find_day_out_of_month(self, tokens: dict[str, str]) -> DateWords | None:
+    def _find_day_out_of_month(self, tokens: Mapping[str, str]) -> DateWords | None:
         """Return "the 9th" if it was read as 9 February, although she speaks only of March."""
         for index, each in enumerate(self.dates):
             if int(each.tokens.get("number", 0)) == int(tokens["day"]):
@@ -162,16 +164,19 @@ class MessageDates:
         """
         sentences = split_choice_of_dates([line])
         dates = list_dates(sentences)
-        if not any(each.month for each in dates):
+        if dates and not any(each.month for each in dates):
             own_texts = {each.text for each in dates}
-            lenders = [each for each in self.dates if _may_lend_month(each)]
-            for each in [each for each in lenders if each.text in own_texts]:
-                line = line.replace(each.text, lend_month(each, lenders), 1)
+            for each in [each for each in self._lenders if each.text in own_texts]:
+                line = line.replace(each.text, lend_month(each, self._lenders), 1)
         kinds = {kind for each in dates for kind in each.tokens}
         is_only_dates = all(is_filler(each.prose) for each in sentences)
         if self.zone and is_only_dates and "time" in kinds and "zone" not in kinds:
             return f"{line} {self.zone}"
         return line
+
+    @cached_property
+    def _lenders(self) -> list[DateWords]:
+        return list(filter(_may_lend_month, self.dates))
 
     def is_zone_note(self, line: str) -> bool:
         """Return whether a line only names the zone that has been applied."""
@@ -215,6 +220,8 @@ def _list_lone_months(sentence: Sentence) -> list[LoneMonth]:
 
 def read_lone_month(text: str) -> LoneMonth | None:
     """Return the month of a text that says nothing else, such as "May" or "in early March"."""
+    if not says(_MONTH_NAME, text):
+        return None
     content = list_content_words(re.sub(rf"(?i)\b(?:{words.AFTER_DATE})\b", "", text))
     tokens = tokenise(" ".join(content))
     return LoneMonth(tokens) if "period_month" in tokens else None
@@ -360,7 +367,7 @@ def _fix_day(each: DateWords, written_at: datetime, now: datetime) -> str:
     if not days or days == list_possible_days(each.tokens, now):
         return each.text
     lead = cast("re.Match[str]", search(rf"^\W*(?:(?:{date_words.BEFORE_DATE}) )?", each.text))[0]
-    end = cast("re.Match[str]", search(r"\W*$", each.text))[0]
+    end = cast("re.Match[str]", search(r"(?<!\W)\W*$", each.text))[0]
     hour = each.tokens.get("time", "")
     others = [each.tokens.get(kind, "") for kind in ("part", "length", "zone")]
     parts = [" / ".join(f"{day:%d.%m.%Y}" for day in days), hour]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from bot.lib.vocabulary.alphabet import YO_TO_YE
+from bot.lib.vocabulary.alphabet import YE, YO
 from bot.lib.vocabulary.organisations import (
     FOREIGN_LEGAL_FORMS,
     LEGAL_FORM_NAMES,
@@ -20,7 +20,7 @@ ABBREVIATIONS_PATTERN = "|".join(
 
 def _normalise_spelling(name: str) -> str:
     """Replace ё and the non-breaking hyphen, keeping every character in its position."""
-    return name.translate(YO_TO_YE).replace("\u2011", "-")
+    return name.replace(YO, YE).replace(YO.upper(), YE.upper()).replace("\u2011", "-")
 
 
 def _list_prefix_patterns() -> list[tuple[LegalFormName, str]]:
@@ -35,6 +35,8 @@ def _list_prefix_patterns() -> list[tuple[LegalFormName, str]]:
 
 _PREFIXES = _list_prefix_patterns()
 _ANY_FORM = rf"\b(?:{'|'.join(prefix for _, prefix in _PREFIXES)})"
+_LEADING_FORM = "|".join(f"({prefix})" for _, prefix in _PREFIXES)
+"""Has a group for each of the prefixes, in their order."""
 _OTHER_AUTHORITY = re.compile(rf"(?:{OTHER_AUTHORITIES})(?![\w-])", re.IGNORECASE)
 _FOREIGN_FORM = re.compile(rf"\b(?:{FOREIGN_LEGAL_FORMS})\b")
 
@@ -95,8 +97,8 @@ def expand_legal_form(name: str) -> str:
 
 def _split_legal_form(name: str) -> tuple[LegalFormName | None, str]:
     """Return the legal form that starts the name, if there is one, and the rest of the name."""
-    normalised = _normalise_spelling(name)
-    for form, prefix in _PREFIXES:
-        if match := re.match(prefix, normalised):
-            return form, name[match.end() :]
-    return None, name
+    match = re.match(_LEADING_FORM, _normalise_spelling(name))
+    if match is None or match.lastindex is None:
+        return None, name
+    form, _prefix = _PREFIXES[match.lastindex - 1]
+    return form, name[match.end() :]

@@ -29,7 +29,7 @@ from bot.lib.vocabulary.people import (
 
 MAX_POSITION_CHARS = 100
 
-_CASE_ENDING = re.compile(r"(?<=\w{3})(?:[aeiouy]+m?|ogo|omu)$")
+_CASE_ENDING = re.compile(r"(?<=\w{3})(?:[aeiouy]{1,9}m?|ogo|omu)$")
 """The ending of a Russian name in any case, as `spell_roughly` writes it: Orlov-a, -oi, -ym."""
 
 _CAPITAL = f"[{CYRILLIC_UPPER}]"
@@ -297,7 +297,7 @@ def _name_words(name: str) -> list[str]:
 
 
 def _matches_word(mention: str, word: str) -> bool:
-    if len(mention) == 1:
+    if len(mention) == 1 or mention[0] != word[0]:  # no case changes the first letter
         return word.startswith(mention)
     if mention in {word, word + DATIVE_ENDING_AFTER_CONSONANT}:
         return True

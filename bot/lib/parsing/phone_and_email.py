@@ -62,6 +62,8 @@ _PHONE_IN_TEXT = re.compile(
 
 Dates and short numbers are not: «доверенность № 12-2026 от 01.02.2026», «командир в/ч 12345».
 """
+_AROUND_COMMA = re.compile(r"(?:(?<![\s,;<(])[\s,;<(]*|[<(][\s;<(]{0,9})?,[\s,;>).]*")
+"""A comma, with the spaces and brackets that a contact has left around it."""
 
 
 class TextWithContacts(NamedTuple):
@@ -80,7 +82,7 @@ def split_off_contacts(text: str) -> TextWithContacts:
     """
     text, email = _split_off(_EMAIL_IN_TEXT, text)
     text, phone = _split_off(_PHONE_IN_TEXT, text)
-    return TextWithContacts(re.sub(r"[\s,;<(]*,[\s,;>).]*", ", ", text), email, phone)
+    return TextWithContacts(_AROUND_COMMA.sub(", ", text), email, phone)
 
 
 def _split_off(pattern: re.Pattern[str], text: str) -> tuple[str, str]:

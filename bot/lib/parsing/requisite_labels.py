@@ -81,7 +81,7 @@ def _pair_header_with_values(text: str) -> str:
     for index, (upper_line, lower_line) in enumerate(pairwise(lines)):
         header = upper_line.split("\t")
         values = lower_line.split("\t")
-        if _is_header(header) and 1 < len(values) <= len(header) and not _as_bare_label(values[0]):
+        if 1 < len(values) <= len(header) and _is_header(header) and not _as_bare_label(values[0]):
             return "\n".join([*lines[:index], *_label_values(header, values), *lines[index + 2 :]])
     return text
 
@@ -142,10 +142,11 @@ def _label_values(labels: Sequence[str], values: Sequence[str]) -> list[str]:
 def _as_bare_label(cell: str) -> Label | None:
     """Return the kind of label that a line or cell consists of; None if it has anything else."""
     text = _LABEL_NUMBER.sub("", cell).strip(_SEPARATORS + ".")
-    for start, end, label in _find_labels(text):
-        if start == 0 and end == len(text) and label is not Label.NONE:
-            return label
-    return None
+    match = re.match(_LABEL_PATTERN, text, re.IGNORECASE)
+    if match is None or match[0] != text:
+        return None
+    label = _read_label(match)
+    return None if label is Label.NONE else label
 
 
 def _may_belong_to_bank(label: Label, previous: LabelledText) -> bool:
@@ -157,14 +158,21 @@ def _may_belong_to_bank(label: Label, previous: LabelledText) -> bool:
 def _find_labels(text: str) -> Iterator[tuple[int, int, Label]]:
     """Yield the start, the end and the kind of each label in the text."""
     for match in re.finditer(_LABEL_PATTERN, text, re.IGNORECASE):
-        table, _, index = str(match.lastgroup).partition("_")
-        if table == "unambiguous":
-            label, _pattern = UNAMBIGUOUS_LABELS[int(index)]
-        elif _is_used_as_label(text, match):
-            label, _pattern = AMBIGUOUS_LABELS[int(index)]
-        else:
-            continue
-        yield match.start(), match.end(), label
+        label = _read_label(match)
+        if label is not None:
+            yield match.start(), match.end(), label
+
+
+def _read_label(match: re.Match[str]) -> Label | None:
+    """Return the kind of a label; None for a word such as "bank" where it is no label."""
+    table, _, index = str(match.lastgroup).partition("_")
+    if table == "unambiguous":
+        label, _pattern = UNAMBIGUOUS_LABELS[int(index)]
+    elif _is_used_as_label(match.string, match):
+        label, _pattern = AMBIGUOUS_LABELS[int(index)]
+    else:
+        return None
+    return label
 
 
 def _is_used_as_label(text: str, match: re.Match[str]) -> bool:

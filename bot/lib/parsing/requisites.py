@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
+from itertools import islice
 
 from bot.lib.parsing import person_names
 from bot.lib.parsing.legal_forms import (
@@ -43,6 +44,8 @@ MAX_ADDRESS_CHARS = 300
 _MAX_HEADER_LINES = 30
 _MAX_NAME_LINES = 6
 _MAX_BARE_NAME_WORDS = 8
+_MAX_SECOND_NAME_STARTS = 12
+"""How many brackets and commas of a line are tried. It bounds the processor time."""
 
 _NUMBER = re.compile(r"(?<![\w.+])[0-9]+(?:[  \u2009][0-9]+)*(?!\w)")
 _CYRILLIC = re.compile(f"[{CYRILLIC_UPPER}]", re.IGNORECASE)
@@ -106,6 +109,11 @@ class Requisites:
     """The same for the OGRN."""
     wrong_kpp: str = ""
     """The same for the KPP."""
+
+    @property
+    def has_inn(self) -> bool:
+        """Whether an INN was found, valid or not."""
+        return bool(self.inns or self.wrong_inn)
 
     def check_numbers(self) -> None:
         """Raise Refusal if a number is mistyped, so that it is not left out unnoticed."""
@@ -292,9 +300,9 @@ def _split_two_names(text: str) -> tuple[str, str]:
     A bracket that belongs to the name stays, and the name of a party to a contract is dropped.
     The second name is "" if there is none.
     """
-    for match in _SECOND_NAME_START.finditer(text):
+    for match in islice(_SECOND_NAME_START.finditer(text), _MAX_SECOND_NAME_STARTS):
         first = text[: match.start()]
-        rest = text[match.end() :]
+        rest = text[match.end() :][: 2 * MAX_FULL_NAME_CHARS]
         is_in_brackets = "(" in match[0]
         is_in_quotes = first.count("«") > first.count("»")
         if is_in_quotes and not is_in_brackets:
@@ -402,9 +410,8 @@ def _is_legal_form(text: str) -> bool:
 
 
 def _is_whole_name(text: str) -> bool:
-    name = _clean_value(text)
-    has_address = _ADDRESS_WITH_POSTCODE.search(name)
-    return "»" in name and not has_address and _starts_with_legal_form(name)
+    name = _clean_value(text[:MAX_FULL_NAME_CHARS])
+    return "»" in name and _starts_with_legal_form(name) and not _ADDRESS_WITH_POSTCODE.search(name)
 
 
 def _starts_with_legal_form(name: str) -> bool:
@@ -440,7 +447,7 @@ def _find_address(sections: Sequence[LabelledText]) -> str:
         if match := _ADDRESS_WITH_POSTCODE.search(section.text):
             return _clean_value(match[0])[:MAX_ADDRESS_CHARS]
     for section in sections:
-        for line in section.text.splitlines():
+        for line in filter(_STREET.search, section.text.splitlines()):
             if address := _find_street_address(line):
                 return address
     return ""

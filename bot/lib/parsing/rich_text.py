@@ -7,6 +7,7 @@ import json
 import re
 from dataclasses import asdict, dataclass
 from difflib import SequenceMatcher
+from functools import lru_cache
 from itertools import accumulate
 from typing import NamedTuple
 
@@ -113,6 +114,7 @@ def sanitise_html(markup: str) -> str:
     return _BIDI_CONTROLS.sub("", _LINK_WITHOUT_URL.sub(r"\1", markup))
 
 
+@lru_cache(maxsize=4)  # each handler that is offered a message strips it
 def strip_html(markup: str) -> str:
     """Remove all tags and unescape entities."""
     return html.unescape(_TAG.sub("", markup))

@@ -171,7 +171,7 @@ def _strip_label_and_spacing(text: str) -> str:
 
 def to_ascii_digits(text: str) -> str:
     """Replace the decimal digits of any script with 0 to 9, leaving other characters unchanged."""
-    return "".join(str(unicodedata.decimal(character, character)) for character in text)
+    return re.sub(r"[^\D0-9]", lambda digit: str(unicodedata.decimal(digit[0])), text)
 
 
 def fix_lookalike_digits(text: str) -> str:

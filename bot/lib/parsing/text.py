@@ -55,8 +55,11 @@ def normalise_text(text: str) -> str:
     """
     if _SIMPLE_TEXT.fullmatch(text):
         return " ".join(text.split())
-    visible = "".join(_normalise_character(character) for character in text)
-    words = map(_limit_combining_marks, unicodedata.normalize("NFC", visible).split())
+    visible = text.translate({ord(each): _normalise_character(each) for each in set(text)})
+    composed = unicodedata.normalize("NFC", visible)
+    words = composed.split()
+    if any(map(_is_combining_mark, set(composed))):
+        words = list(map(_limit_combining_marks, words))
     return join_filled(" ", words)
 
 
@@ -226,5 +229,5 @@ def split_list(line: str, conjunction: str = OR_PATTERN) -> list[str]:
     Args:
         conjunction: The pattern of the words that divide items as a comma does.
     """
-    separator = rf"(?:,? (?:{conjunction}) |[,;] )(?![^(«“]*[)»”])"
+    separator = rf"(?:,? (?:{conjunction}) |[,;] )(?![^(«“]{{0,500}}[)»”])"
     return strip_list_markers(re.split(separator, " ".join(line.split())))

@@ -9,12 +9,9 @@ CYRILLIC_BASIC_LOWER = "а-я"
 SOUTH_SLAVIC_LETTERS = "ЂЃЅЈЉЊЋЌЏђѓѕјљњћќџ"
 """The Cyrillic letters that only Serbian and Macedonian have."""
 
-YO_TO_YE = str.maketrans("ёЁ", "еЕ")
-"""For `str.translate`. Most people write е for ё, so the two must compare as equal."""
-
-
 YO = "ё"
 YE = "е"
+"""Most people write е for ё, so the two must compare as equal."""
 SHORT_I_SPELLINGS = {"и\u0306": "й", "И\u0306": "Й"}
 """Й in two characters, as in texts from macOS. It is a letter of its own, not an accented И."""
 

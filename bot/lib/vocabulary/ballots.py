@@ -88,7 +88,7 @@ WINNER_PLACE_PATTERNS = (
     # A blank, alone or in brackets
     r"[\[{<(]\s*_+\s*[\]}>)]|_{2,}|(?<!\w)_(?!\w)",
     # "winner" or the like in any brackets, or a short text in brackets that prose does not use
-    rf"[\[{{<]+\s*\$?{_WINNER_WORDS}[^\]}}>]{{0,30}}[\]}}>]+|\((?:победител\w+|вариант|winners?|option)\)",
+    rf"[\[{{<]{{1,9}}\s*\$?{_WINNER_WORDS}[^\]}}>]{{0,30}}[\]}}>]+|\((?:победител\w+|вариант|winners?|option)\)",
     r"\[[^\]]{0,40}\]|\{[^}]{0,40}\}|<[^>]{0,40}>",
     # "winner" in capitals, after a dollar sign or between per cent signs
     r"(?-i:\b(?:ПОБЕДИТЕЛ[ЬИЯЮ]|WINNERS?)\b)|\$winners?\b|%(?:s\b|\w+%)",

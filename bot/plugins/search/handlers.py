@@ -15,6 +15,7 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Icon, ReplyKind, Row, Screen, Text, screen
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 from bot.plugins.search import services, views
 from bot.plugins.search.callbacks import SearchForItem, ShowSearch
@@ -55,7 +56,7 @@ def show_results(request: Request, inbox_item: InboxItem, callback: SearchForIte
     """Open the section that a typed text names, or show its results in place of the offer."""
     if inbox_item.email_ids:  # it may be forged, and so not the user's own words
         raise Refusal("button-expired")
-    text = strip_html(inbox_item.html)
+    text = strip_html(inbox_item.html)[:MAX_MESSAGE_UTF16_UNITS]  # only its first keywords count
     sections = list_sections(request)
     section = find_asked(request, text, sections)
     if section is not None:

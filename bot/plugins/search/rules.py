@@ -170,6 +170,13 @@ def _count_known(words: Sequence[str], text: str) -> int:
     return sum(not known_forms.isdisjoint(list_forms(word)) for word in words)
 
 
+@lru_cache(maxsize=1)
+def _split_query(text: str) -> tuple[Sequence[str], Sequence[str]]:
+    """Return a text's distinct words and its keywords. It is compared with each section in turn."""
+    words = list(dict.fromkeys(list_words(text)))
+    return words, list_keywords(text) or words
+
+
 def asks_for(text: str, names: str, details: str = "") -> bool:
     """Return whether a text names a section, and has no keyword that is foreign to it.
 
@@ -178,7 +185,6 @@ def asks_for(text: str, names: str, details: str = "") -> bool:
             of them.
         details: Other words that may be said of it, such as the title of a meeting.
     """
-    words = list_words(text)
-    keywords = list_keywords(text) or words
+    words, keywords = _split_query(text)
     is_covered = _count_known(keywords, f"{names} {details}") == len(keywords)
     return is_covered and _count_known(words, names) > 0

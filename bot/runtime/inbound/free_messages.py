@@ -35,6 +35,8 @@ MIN_PART_UTF16_UNITS = MAX_MESSAGE_UTF16_UNITS // 2
 
 Telegram's clients cut a long text at a paragraph anywhere past this length.
 """
+MAX_PASTE_CHARS = 60_000
+"""No question takes more. A longer paste stops growing: all of it is read again at each part."""
 
 
 def to_free_message(event: TextMessage | FileMessage | EmailReceived) -> FreeMessage:
@@ -139,6 +141,8 @@ def _join_to_paste(event: TextMessage, previous: TextMessage, paste: Paste) -> T
         html=paste.html + separator + event.html,
         draft=paste.draft,
     )
+    if len(paste.text) > MAX_PASTE_CHARS:
+        joined = paste
     return replace(event, paste=joined, replied_to=event.replied_to or previous.replied_to)
 
 

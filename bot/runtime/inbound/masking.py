@@ -61,13 +61,13 @@ class CodeMask:
         self._load_codes = cache(context.store.votes.list_secret_codes)
         self._revoke_codes = revoke_codes
         self._revoked: list[str] = []
+        self.text = cache(self._mask_text)  # a message's text and its HTML are mostly the same
 
     @property
     def has_revoked_code(self) -> bool:
         return bool(self._revoked)
 
-    def text(self, text: str) -> str:
-        """Mask a plain text."""
+    def _mask_text(self, text: str) -> str:
         text = remove_link_tokens(text)
         text = mask_tokens(text, self._should_hide)
         # A link to our own website is hidden even if it is cut short, as the rest may be guessed.

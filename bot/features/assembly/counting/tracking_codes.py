@@ -49,18 +49,25 @@ def mask_tracking_codes(text: str, load_codes: Callable[[], Container[str]]) -> 
 
     `load_codes` returns them without dashes, and is called only if the text could hold one.
     """
-    positions = [index for index, char in enumerate(text) if char.isalnum()]
-    folded = "".join(text[index].upper()[0] for index in positions).translate(_LOOKALIKES)
+    folded = text.translate({ord(char): _fold_character(char) for char in set(text)})
     if not _WHOLE_CODE.search(folded):
         return text
     codes = load_codes()
+    starts = [start for start in range(len(folded)) if folded[start : start + _CODE_CHARS] in codes]
+    if not starts:
+        return text
+    positions = [index for index, char in enumerate(text) if char.isalnum()]
     chars = list(text)
-    for start in range(len(folded) - _CODE_CHARS + 1):
-        if folded[start : start + _CODE_CHARS] in codes:
-            first = positions[start]
-            last = positions[start + _CODE_CHARS - 1]
-            # Blank the characters instead of removing them, so that `positions` stay valid.
-            for index in range(first, last + 1):
-                chars[index] = ""
-            chars[first] = "…"
+    for start in starts:
+        first = positions[start]
+        last = positions[start + _CODE_CHARS - 1]
+        # Blank the characters instead of removing them, so that `positions` stay valid.
+        for index in range(first, last + 1):
+            chars[index] = ""
+        chars[first] = "…"
     return "".join(chars)
+
+
+def _fold_character(char: str) -> str:
+    """Return a letter or digit as a code would have it, and "" for any other character."""
+    return char.upper()[0].translate(_LOOKALIKES) if char.isalnum() else ""

@@ -82,7 +82,7 @@ def _spell_out_days(text: str) -> str:
 def _write_out_labels(text: str) -> str:
     """Give a colon to the labels of "Where? Room 5", "Where Room 5" and "📍 Room 5"."""
     labels = f"{words.WHEN_LABEL}|{words.PLACE_LABEL}"
-    text = re.sub(rf"(?im)^(?=\W*\w+\?)(\W*(?:{labels}))\? ", r"\1: ", text)
+    text = re.sub(rf"(?im)^(?=[^\w\n]*\w+\?)([^\w\n]*(?:{labels}))\? ", r"\1: ", text)
     text = re.sub(rf"(?m)^((?i:{words.SHORT_LABEL}))\s(?=[A-Z{CYRILLIC_UPPER}])", r"\1: ", text)
     return re.sub("(?m)^📍", "place: ", text)
 
@@ -143,7 +143,7 @@ def _read_new_place(reading: Reading, sentences: Sequence[Sentence], old_place: 
     if says(
         rf"^(?:\w+ ){{,2}}(?:{words.INNER_ROOM})\S*(?: (?-i:[^a-z{CYRILLIC_LOWER}])\S*)*$", room
     ):
-        address = re.sub(rf"(?i),? ?[^,]*\b(?:{words.INNER_ROOM})[^,]*$", "", old_place)
+        address = re.sub(rf"(?i)(?:^|,)(?=[^,]*$).*\b(?:{words.INNER_ROOM}).*", "", old_place)
         if is_at_old_address:
             reading.offers.remove({PLACE: room})
         reading.offers.insert(0, {PLACE: join_filled(", ", [address, room])})
@@ -202,7 +202,7 @@ def _is_heading(line: str) -> bool:
 
 def _cut_after_heading(lines: list[str], index: int) -> tuple[CutText, bool]:
     """Return the unmarked list after a heading, and whether it is certain. Commas are not."""
-    match = search(rf"\w*(?:{words.AGENDA_HEADING})[^.:]{{0,40}}: ?(.+)", lines[index])
+    match = search(rf"(?<!\w)\w*(?:{words.AGENDA_HEADING})[^.:]{{0,40}}: ?(.+)", lines[index])
     if match is None:
         cut = cut_plain_list(lines, index + 1)
         return cut, lines[index].endswith(":")

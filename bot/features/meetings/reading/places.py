@@ -37,6 +37,8 @@ _MAX_OFFERS = 2
 _MAX_DESCRIBING_WORDS = 3
 _MAX_STARTS = 5
 """How many beginnings of a place are tried between two values. It bounds the processor time."""
+_MAX_HEAD_CHARS = 150
+"""How far from its beginning the words may end by which a place is known."""
 _PREPOSITION = re.compile(rf"(?i)\b(?:{words.AT_ADDRESS}|{words.AT_PLACE}):? (?:the |our )?")
 _CLAUSE_START = re.compile(r"(?i)(?:^|[,(—:]) ?(?:the )?")
 _PLACE_END = re.compile(
@@ -67,7 +69,7 @@ def read_place(
     labelled = []
     for sentence in sentences:
         text = Sentence(sentence.rest.partition(CUT)[0]).find_labelled(words.PLACE_LABEL)
-        text = re.sub(rf"(?i)\W*\b(?:\w+ )?(?:{words.ONLINE}).*", "", text)
+        text = re.sub(rf"(?i)(?<!\W)\W*\b(?:\w+ )?(?:{words.ONLINE}).*", "", text)
         # Words such as "unchanged" and "to follow" name no place.
         if says(rf"{NAME}|\d|{ROOM}", text) and not is_quoted(sentence.text):
             labelled.append(text)
@@ -165,18 +167,18 @@ def _read_from(part: str, start: int, head_end: int) -> str:
 def _list_starts(part: str, *, is_dated: bool) -> Iterator[tuple[int, int]]:
     """Yield where a place may begin, and where the words end by which it is known."""
     for preposition in _PREPOSITION.finditer(part):  # "in the small hall", "at 12 Mill Lane"
-        rest = part[preposition.end() :]
+        rest = _cut_head(part, preposition.end())
         head = _find_room(rest)
         if head or says(rf"^(?:\d+ )?{NAME}", rest) or says(words.AT_ADDRESS, preposition[0]):
             yield preposition.start(), preposition.end() + len(head)
     for preposition in _TO_ROOM.finditer(part):  # "moved to room 5", but not "to the Board"
-        if head := _find_room(part[preposition.end() :]):
+        if head := _find_room(_cut_head(part, preposition.end())):
             yield preposition.end(), preposition.end() + len(head)
     for clause in _CLAUSE_START.finditer(part):  # "small hall", ««Гармония», зал 2»
         start = clause.end()
-        name = re.match(r"(?:(?:\w+ )?«[^»]*», ?)?", part[start:])
+        name = re.match(r"(?:(?:\w+ )?«[^»]*», ?)?", _cut_head(part, start))
         room_start = start + len(name[0]) if name else start
-        if head := _find_room(part[room_start:]):
+        if head := _find_room(_cut_head(part, room_start)):
             yield start, room_start + len(head)
         elif is_dated and clause[0].startswith(",") and _NUMBERED.match(part, start):
             yield start, start
@@ -186,6 +188,10 @@ def _list_starts(part: str, *, is_dated: bool) -> Iterator[tuple[int, int]]:
         yield len(", "), len(", ")
 
 
+def _cut_head(part: str, start: int) -> str:
+    return part[start : start + _MAX_HEAD_CHARS]
+
+
 def _find_room(text: str) -> str:
     """Return the first words up to a noun such as "hall", if those before it only describe it."""
     first_words = text.split(" ", _MAX_DESCRIBING_WORDS + 2)
@@ -193,8 +199,8 @@ def _find_room(text: str) -> str:
         rest = " ".join(first_words[index:])
         if room := search(f"^{ROOM}", rest):
             return " ".join([*first_words[:index], room[0]])
-        is_small_word = says(rf"^(?:{words.SMALL_WORDS})$", word)
-        if is_small_word or says(rf"^(?:{EVENT}|{REQUEST})", rest) or says(r"[^\w'’.-]", word):
+        is_other_word = says(rf"[^\w'’.-]|^(?:{words.SMALL_WORDS})$", word)
+        if is_other_word or says(rf"^(?:{EVENT}|{REQUEST})", rest):
             break
     return ""
 

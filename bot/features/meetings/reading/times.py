@@ -147,7 +147,7 @@ def _list_start_or_end(each: DateWords, move: Move, old: datetime) -> list[str]:
     day, _space, hours = "".join(move.readings[:1]).partition(" ")
     start, _dash, end = hours.partition("-")
     old_hour = f"{old:%H:%M}"
-    is_from_to = says(rf"\d\w* (?:{words.TO_NEW_DATE}) \d|\d \d\d?:", each.text)
+    is_from_to = says(rf"\d[^\W\d]* (?:{words.TO_NEW_DATE}) \d|\d \d\d?:", each.text)
     is_until = says(rf"^(?:{words.UNTIL})\b", each.tokens.get("time", ""))
     if is_until or (each.is_limit and not each.has_day):
         end = start
@@ -342,7 +342,8 @@ def _add_end(starts: list[str], sentences: Sequence[Sentence], now: datetime) ->
     for sentence in sentences:
         # Elsewhere, the lone number of "we finish by 12" is no hour.
         match = search(
-            rf"\w*(?:{words.FINISHING})\w* \w\w? (\d\d?|{_SPELLED_NUMBER})\W*$", sentence.rest
+            rf"(?<!\w)(?>\w*(?:{words.FINISHING}))\w* \w\w? (\d\d?|{_SPELLED_NUMBER})\W*$",
+            sentence.rest,
         )
         periods = [_until(start, [f"at {match[1]}"], now) for start in starts] if match else [""]
         if match and all(periods):

@@ -115,7 +115,7 @@ def _list_phrases(sentences: Sequence[Sentence]) -> list[tuple[Sentence, str]]:
 def _cut_before_event(phrase: str) -> str:
     """Turn "the engineers to a workshop on welding" into "a workshop on welding"."""
     event = search(EVENT, phrase)
-    lead = event and search(rf".*\b(?:{words.BEFORE_EVENT}) ", phrase[: event.start()])
+    lead = event and search(rf"^.*\b(?:{words.BEFORE_EVENT}) ", phrase[: event.start()])
     return phrase[lead.end() :] if lead else phrase
 
 

@@ -140,8 +140,10 @@ def is_bare_code(text: str) -> bool:
 
 
 def _normalise(text: str) -> str:
-    visible = (char for char in text if unicodedata.category(char) != "Cf")
-    return unicodedata.normalize("NFKC", "".join(visible))
+    for char in set(text):
+        if unicodedata.category(char) == "Cf":
+            text = text.replace(char, "")
+    return unicodedata.normalize("NFKC", text)
 
 
 def mask_codes(text: str) -> str:

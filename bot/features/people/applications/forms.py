@@ -70,6 +70,8 @@ _HEAD = "head"
 _MAX_NAME_CHARS = 100
 _MAX_SPECIALISATION_CHARS = 200
 _MAX_MESSAGE_CHARS = 1000
+_MAX_DETAILS_CHARS = 6000
+"""The longest text that is searched for details. Anybody can send one, and all others wait."""
 _MORE_THAN_A_NAME = re.compile(
     rf"\n|\d{{9}}|\d{{6}},|\b(?:{INN_LABEL}|{OGRN_LABEL})\W{{0,3}}\d\d", re.IGNORECASE
 )
@@ -95,12 +97,13 @@ def _is_number(text: str) -> bool:
 
 def _read_organisation(text: str, context: ParseContext) -> _Updates:
     """Take a name, an INN or whole company details."""
+    _check_length(text)
     if _is_number(text):
         return {INN: parse_inn(text)}
     if _MORE_THAN_A_NAME.search(text.strip()):
-        return _read_details(text, context)
+        return _read_details(_extract(text, context), context)
     name = normalise_text(text)
-    if is_more_than_name(name):
+    if is_more_than_name(name[: 2 * requisites.MAX_FULL_NAME_CHARS]):  # or else it is too long
         raise Refusal("organisation-name-unclear")
     short_name = abbreviate_legal_form(name)
     if visible_length(short_name) > requisites.MAX_SHORT_NAME_CHARS:
@@ -121,25 +124,34 @@ def _read_organisation(text: str, context: ParseContext) -> _Updates:
 
 def _read_inn(text: str, context: ParseContext) -> _Updates:
     """Take an INN, or company details that have one. Other words answer nothing."""
+    _check_length(text)
     if _is_number(text):
         return {INN: parse_inn(text)}
-    if not has_inn(text):
+    found = _extract(text, context)
+    if not found.has_inn:
         raise Refusal("application-inn-absent")
-    updates = _read_details(text, context)
+    updates = _read_details(found, context)
     if INN not in updates:
         raise PartlyReadError("application-several-inns", updates)
     return updates
 
 
 def has_inn(text: str) -> bool:
-    """Return whether a text has an INN, valid or not."""
-    found = requisites.extract_requisites(text)
-    return bool(found.inns or found.wrong_inn)
+    """Return whether a text has an INN, valid or not, and is short enough to be details."""
+    return len(text) <= _MAX_DETAILS_CHARS and requisites.extract_requisites(text).has_inn
 
 
-def _read_details(text: str, context: ParseContext) -> _Updates:
-    """Fill what the text gives. Details with another INN replace all the earlier ones."""
-    found = requisites.extract_requisites(text, phone_region=context.answers.get(COUNTRY))
+def _check_length(text: str) -> None:
+    if len(text) > _MAX_DETAILS_CHARS:
+        raise Refusal("text-too-long", limit=_MAX_DETAILS_CHARS)
+
+
+def _extract(text: str, context: ParseContext) -> requisites.Requisites:
+    return requisites.extract_requisites(text, phone_region=context.answers.get(COUNTRY))
+
+
+def _read_details(found: requisites.Requisites, context: ParseContext) -> _Updates:
+    """Fill what was found. Details with another INN replace all the earlier ones."""
     if is_more_than_name(found.short_name):  # as "We are Acme Ltd" is
         found = replace(found, short_name="", full_name="")
     if found.wrong_inn and found.short_name and not found.wrong_ogrn:
@@ -186,6 +198,7 @@ def _parse_ogrn(text: str, context: ParseContext) -> str:
 
 
 def _read_name_and_position(text: str, context: ParseContext) -> _Updates:
+    _check_length(text)
     words, updates = _CONTACTS.read(text, context)
     person = split_introduction(re.sub(SELF_INTRODUCTION, "", strip_greeting(words)))
     if not person.name and (person.position or updates):

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.parsing.person_names import contains_name, list_surnames
 
-_EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
+_EMAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 _NUMBER = re.compile(r"\d(?:[\s().\u2010-\u2015-]{0,3}\d){5,}")
 """Six or more digits, however they are grouped. A local number has no fewer."""
 _LOCAL_DIGITS = 7

@@ -6,7 +6,9 @@ import re
 
 import pytest
 
+from bot.features.meetings import forms as meeting_forms
 from bot.features.meetings.action_items import parser as action_items
+from bot.framework import phones
 from bot.lib import redaction
 from bot.lib.parsing import person_names, phone_and_email, requisites
 
@@ -19,8 +21,11 @@ from bot.lib.parsing import person_names, phone_and_email, requisites
         (person_names._NAME_POSITION_SEPARATOR, " "),
         (action_items._DEADLINE, ","),
         (redaction.BOT_TOKEN_PATTERN, "1"),
+        (phone_and_email._AROUND_COMMA, " "),
+        (meeting_forms._ADDRESS, "a"),
+        (phones._CONTACT, "a"),
     ],
-    ids=["email", "extension", "separator", "deadline", "token"],
+    ids=["email", "extension", "separator", "deadline", "token", "comma", "guest", "contact"],
 )
 def test_a_search_through_a_million_equal_characters_ends(
     pattern: re.Pattern[str], character: str
