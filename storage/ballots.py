@@ -120,9 +120,12 @@ class BallotRepository(Repository):
 
     def list_for_meeting(self, meeting_id: int) -> list[Ballot]:
         """Return a meeting's ballots by agenda item, then in the order of voting."""
-        load = partial(
-            self._sql.list_of, "list_ballots_of_meeting", ballot_from_row, meeting_id=meeting_id
-        )
+
+        def load() -> list[Ballot]:
+            return self._sql.list_of(
+                "list_ballots_of_meeting", ballot_from_row, meeting_id=meeting_id
+            )
+
         return list(self._sql.load_once(("ballots of a meeting", meeting_id), load))
 
     def list_for_subject(self, kind: str, subject_id: int) -> list[Ballot]:
