@@ -109,7 +109,8 @@ def main() -> int:
 async def run_benchmark(name: str, effort: Effort) -> list[Result]:
     """Run one benchmark, and show its results and duration on stderr as progress."""
     started_at = time.monotonic()
-    async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
+    is_limited_by_script = name.startswith("actions.")
+    async with asyncio.timeout(None if is_limited_by_script else HANG_TIMEOUT_SECONDS):
         with capture_logs() as entries:  # of the clusters that run in this process
             results = await BENCHMARKS[name](effort)
     check_no_fallback("\n".join(map(str, entries)))

@@ -12,6 +12,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.feature import Command, Route
 from bot.framework.policies import authorise_callback
+from bot.framework.records.callbacks import GetStoredFile
 from bot.lib.refusal import is_refused
 from bot.runtime.inbound.events import FileMessage
 from tests.bench.features import clusters
@@ -136,6 +137,8 @@ class ScriptFinder(ChatCrawler):
             if script := self.follow(role, action):
                 found_kinds.add(kind)
                 yield script
+                if route.trigger is GetStoredFile:  # finding a file of every type takes too long
+                    return
 
     def _may_press(self, role: Role, action: Callback | Command) -> bool:
         """Check the rights, which is much quicker than being refused."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import gc
 import re
 from dataclasses import astuple, dataclass, field, replace
@@ -12,12 +13,13 @@ from tests.bench.features.checkpoint import Checkpoint
 from tests.bench.features.clusters import Size, open_cluster
 from tests.bench.features.discovery import open_finder
 from tests.bench.features.meter import Cost, measure_press
-from tests.bench.features.players import ChatPlayer, NotReachedError, WebPlayer
+from tests.bench.features.players import ChatPlayer, WebPlayer
 from tests.bench.features.scripts import CHAT, CONSOLE, WEBSITE, Script, describe
 from tests.support.crawl.chat import route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import Role
 from tests.support.plugins import ALL_FEATURES
+from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.web_client import telegram_user_browser
 
 USUAL = Size(organisations=30, items=10)
@@ -151,10 +153,11 @@ async def play_all(cluster: Cluster, scripts: list[Script], run: Run) -> None:
             if not script.is_read_only:
                 await checkpoint.restore()
             try:
-                async for step, cost in players[interface].play(script):
-                    run.add(Action(who, interface, script.name, step), cost)
-            except NotReachedError as error:
-                run.failures.append(f"{Action(who, interface, script.name)}: {error}")
+                async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
+                    async for step, cost in players[interface].play(script):
+                        run.add(Action(who, interface, script.name, step), cost)
+            except Exception as error:  # noqa: BLE001 - it is printed, and the others can still run
+                run.failures.append(f"{Action(who, interface, script.name)}: {error!r}")
             else:
                 run.reached.update(map(describe, script.steps), [f"form {script.form}"])
     await checkpoint.restore()
