@@ -65,6 +65,7 @@ async def measure_drop(effort: Effort) -> list[Result]:
             await asyncio.sleep(QUIET_SECONDS_BEFORE_DROP + PROBE_CYCLE_SECONDS * number / drops)
             bot.line.forget_connections()
             latencies_ms.append(await cast_vote(bot.api, FIRST_MEMBER + number))
+        check_no_fallback(bot.log.read_text())
     return [Result("line.drop", max(latencies_ms) / 1000, "s", goal=5)]
 
 
@@ -147,7 +148,6 @@ async def run_on_line(
         async with run_bot(folder, (*line.client_prefix, *with_log), api, **settings):
             await cast_vote(api, FIRST_MEMBER + members)
             yield BotOnLine(api, line, log)
-            check_no_fallback(log.read_text())
 
 
 async def _create_certificate(folder: Path) -> Path:
