@@ -31,3 +31,8 @@ class UploadKind(Generic[Upload, Result]):
     """The result for a file that can never be downloaded."""
     broken: Result
     """The result that is saved if saving the real one raises."""
+    prepare: Callable[[Context, Upload, Result], Callable[[], object]] | None = None
+    """Runs on the read connection before `save`, and returns slow work for another thread.
+
+    That work must not use the store. It spares the writing thread what follows the saving.
+    """

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterable
-from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
 
@@ -145,7 +144,7 @@ class ListingRepository(Repository):
 
 
 def _columns(details: ListingDetails) -> dict[str, object]:
-    power = asdict(details.power or PowerOfAttorney())
+    power = vars(details.power or PowerOfAttorney())
     return {"name": details.name, "position": details.position, "phone": details.phone, **power}
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Collection, Iterable
-from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
@@ -103,6 +102,10 @@ class OrganisationRepository(Repository):
         """Return an organisation, even a merged or deleted one, as `get` and `get_many` do."""
         return self._sql.find("get_organisation", organisation_from_row, id=organisation_id)
 
+    def find_by_inn(self, inn: str) -> Organisation | None:
+        """Return the present or former participant that has this INN."""
+        return self._sql.find("find_organisation_by_inn", organisation_from_row, inn=inn)
+
     def get(self, organisation_id: int) -> Organisation:
         return self._sql.get(
             "get_organisation", organisation_from_row, "directory-missing", id=organisation_id
@@ -183,7 +186,7 @@ class OrganisationRepository(Repository):
 
 
 def _columns(details: OrganisationDetails) -> dict[str, object]:
-    return asdict(details) | {"folded_name": normalise_name(details.short_name)}
+    return vars(details) | {"folded_name": normalise_name(details.short_name)}
 
 
 def organisation_from_row(row: Any) -> Organisation:  # noqa: ANN401 - untyped database row

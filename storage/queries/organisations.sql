@@ -35,6 +35,10 @@ SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_
 -- Full scan: lists, search and import need every organisation.
 SELECT * FROM organisations WHERE merged_into_id IS NULL AND deleted_at IS NULL ORDER BY folded_name, id;
 
+-- name: find_organisation_by_inn^
+-- Find the present or former participant with an INN.
+SELECT * FROM organisations WHERE inn = :inn AND merged_into_id IS NULL AND deleted_at IS NULL;
+
 -- name: list_organisation_names
 -- List only the ids and names of what list_organisations lists.
 -- Full scan: any organisation may have been picked in a form.

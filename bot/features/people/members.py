@@ -13,5 +13,7 @@ def members_have_changed(context: Context) -> None:
     hooks only schedule jobs that run at once, so a whole import is followed up in one go.
     Ballots that have opened keep their rolls.
     """
+    if context.defers_member_hooks:
+        return
     for hook in context.app.features.on_members_changed:
         hook(context)

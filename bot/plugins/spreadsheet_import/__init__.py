@@ -6,8 +6,9 @@ a list can fill.
 
 An import goes through these steps:
 
-1. `handlers` stores the file or the text as an `Import` (`models`). A text is parsed at once. A
-   file is parsed later, in a child process (`uploads`, `process`), where `reading` opens it.
+1. `handlers` stores the file or the text as an `Import` (`models`). A short text is parsed at
+   once. A long one or a file is parsed later, in a child process (`uploads`, `process`), where
+   `reading` opens the file. Parts of a paste that arrive meanwhile are then parsed together.
 2. `parser` turns it into entries. It uses `pasted` to split a text into cells, `headers` to find
    what each column means, and `repairs` and `cells` to read the values. A bad cell gives a note.
    `other_columns` picks out the columns that are none of the built-in ones.
@@ -17,8 +18,9 @@ An import goes through these steps:
    It also asks about a new person where somebody was erased (`erased_people`).
    `own_columns` adds to the plan what becomes of the other columns, and their values.
    The organiser can correct how the list is read with a form from `forms`.
-4. `services` applies the plan. The plan is never stored: it is made again when the button is
-   pressed, and is refused if its fingerprint differs from that of the preview.
+4. `services` applies the plan. The plan is never stored: if the register has changed by the time
+   of the press, it is made again (`latest_plan`), and is refused if its fingerprint differs from
+   that of the preview.
 5. `tasks` keeps what could not be read, and unanswered likely duplicates, as tasks for staff.
 
 An import only adds and completes cards. It replaces values only in staff's own columns, and the

@@ -216,14 +216,14 @@ def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen
     if plan.fingerprint != fingerprint or plan.unanswered_statuses:
         raise Refusal("import-changed")
     task_count = services.apply_plan(request, plan)
-    request.store.use(ImportRepository).delete_of_person(request.actor.id)
+    services.delete_list(request)
     result = views.result_screen(plan, len(list_unwelcomed_ids(request)), task_count)
     return result.shown_as(ReplyKind.OUTCOME)
 
 
 @routes.button(DiscardImport, refresh=show_import)
 def discard_import(request: Request) -> Screen:
-    request.store.use(ImportRepository).delete_of_person(request.actor.id)
+    services.delete_list(request)
     return _show_home(request).prepend(Text("import-discarded")).shown_as(ReplyKind.CARD)
 
 

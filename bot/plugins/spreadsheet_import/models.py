@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import IntEnum, StrEnum
 from typing import Any
@@ -261,7 +261,7 @@ class ParsedList:
     """The numbers of the `skipped` rows that are hidden or struck out."""
 
     def to_json(self) -> str:
-        return json.dumps(asdict(self), ensure_ascii=False)
+        return json.dumps(self, default=vars, ensure_ascii=False)
 
     @classmethod
     def from_json(cls, text: str) -> ParsedList:
@@ -304,7 +304,7 @@ class Import:
     """A pasted list, in the parts in which it arrived."""
     layout: Layout
     parsed: ParsedList | None
-    """What was read from it; None while the file waits to be read."""
+    """What was read from it; None while it waits to be read."""
     shared_mailboxes: Mapping[str, int]
     """The `AddressAnswer` that staff have given, by lower-case address."""
     revision: int

@@ -12,7 +12,7 @@ from bot.lib.limited_process import LimitExceededError, ProcessFailedError, run_
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import.cells import RowParser, Spellings, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import Layout, ParsedList
-from bot.plugins.spreadsheet_import.parser import parse_sheets
+from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
 from bot.plugins.spreadsheet_import.reading.sheets import (
     UnreadableReason,
     UnreadableSpreadsheetError,
@@ -23,17 +23,17 @@ log = structlog.get_logger("veche.spreadsheets")
 
 
 async def parse_in_subprocess(
-    content: bytes,
+    source: bytes | Sequence[str],
     layout: Layout,
     *,
     phone_region: str | None = "RU",
     own_columns: Sequence[RegisterColumn] = (),
 ) -> ParsedList:
-    """Parse a file of participants. A bad file, a crash or a timeout sets the result's `fault`."""
+    """Parse a file or the parts of a paste. A bad file, a crash or a timeout sets `fault`."""
     # Done here, because the child process would have to parse all the locale files for it.
     spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))
     try:
-        output = await run_limited(_parse, content, layout, spellings, phone_region, own_columns)
+        output = await run_limited(_parse, source, layout, spellings, phone_region, own_columns)
         return ParsedList.from_json(output)
     except LimitExceededError:
         return ParsedList(fault=UnreadableReason.TOO_LARGE)
@@ -43,14 +43,16 @@ async def parse_in_subprocess(
 
 
 def _parse(
-    content: bytes,
+    source: bytes | Sequence[str],
     layout: Layout,
     spellings: Spellings,
     phone_region: str | None,
     own_columns: Sequence[RegisterColumn],
 ) -> str:
     parser = RowParser(spellings, phone_region)
+    if not isinstance(source, bytes):
+        return parse_pasted(source, layout, parser, own_columns).to_json()
     try:
-        return parse_sheets(read_sheets(content), layout, parser, own_columns=own_columns).to_json()
+        return parse_sheets(read_sheets(source), layout, parser, own_columns=own_columns).to_json()
     except UnreadableSpreadsheetError as error:
         return ParsedList(fault=error.reason).to_json()

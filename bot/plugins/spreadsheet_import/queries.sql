@@ -11,7 +11,7 @@ SELECT * FROM imports WHERE id = :id;
 SELECT * FROM imports WHERE sent_by = :person_id;
 
 -- name: list_queued_imports
--- List the imports whose file waits to be read, oldest first.
+-- List the imports that wait to be read, oldest first.
 -- Full scan: at most one row for each organiser.
 SELECT * FROM imports WHERE parsed IS NULL ORDER BY id;
 

@@ -41,7 +41,7 @@ class ImportRepository(ImportErasure):
         return self._sql.find("find_import_of_person", _import_from_row, person_id=person_id)
 
     def list_queued(self) -> list[Import]:
-        """Return the imports whose file waits to be read, oldest first."""
+        """Return the imports that wait to be read, oldest first."""
         return self._sql.list_of("list_queued_imports", _import_from_row)
 
     def save(self, pending: Import) -> None:
@@ -58,7 +58,7 @@ class ImportRepository(ImportErasure):
         )
 
     def save_parsed(self, queued: Import, parsed: ParsedList) -> bool:
-        """Store what was read from a file; False if the import was changed or deleted meanwhile."""
+        """Store what the worker has read; False if the import was changed or deleted meanwhile."""
         values = {"id": queued.id, "revision": queued.revision, "parsed": parsed.to_json()}
         return self._sql.change("update_parsed_import", **values) > 0
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from hashlib import blake2b
 from itertools import combinations, product
 from textwrap import shorten
@@ -306,11 +307,11 @@ class Plan:
     def new(self) -> list[OrganisationPlan]:
         return [plan for plan in self.organisations if not plan.stored]
 
-    @property
+    @cached_property
     def completed(self) -> list[OrganisationPlan]:
         return [plan for plan in self.organisations if plan.is_completed]
 
-    @property
+    @cached_property
     def unchanged(self) -> list[OrganisationPlan]:
         return [plan for plan in self.organisations if plan.stored and not plan.is_completed]
 
@@ -434,10 +435,12 @@ class _Statuses:
         self.are_all_observers = answers.get(str(ALL_NEW)) == StatusAnswer.OBSERVE
         self._answers = answers
         self._remarks: list[str] = []
+        self._remarks_digest = 0
 
     def settle(self, plans: Sequence[OrganisationPlan]) -> list[OrganisationPlan]:
         """Set each new one's legal form and status, and return those that are not left out."""
         self._remarks = list(dict.fromkeys(filter(None, map(_find_open_remark, plans))))
+        self._remarks_digest = to_digest(f"remarks {self._remarks}")
         kept = {}
         for plan in plans:
             if plan.stored or self._settle_new(plan):
@@ -482,7 +485,7 @@ class _Statuses:
         """Add an organisation to the question about these words, and return the answer in force."""
         digest = to_digest(f"status {fold_case(words)}")
         if remarks:  # an answer does not cover the remarks of lines that are sent later
-            digest = to_digest(f"remarks {remarks}")
+            digest = self._remarks_digest
         given = self._answers.get(str(digest))
         answer = next((each for each in StatusAnswer if each == given), None)
         if self.are_all_observers and answer is not StatusAnswer.LEAVE_OUT:

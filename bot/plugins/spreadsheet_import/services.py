@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
+from functools import partial
 
 from bot.features.people.listings import passing
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import is_same_name
+from bot.features.people.members import members_have_changed
 from bot.features.people.models import Listing
 from bot.features.people.organisations import services as organisations
 from bot.features.people.sheet_columns import PERSON_COLUMNS
@@ -19,10 +21,12 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Marker, Screen
 from bot.lib.address import email_address
 from bot.lib.mailboxes import mailbox_key
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.spreadsheet_import import erased_people, rules, tasks, views
 from bot.plugins.spreadsheet_import.cells import RowParser, excerpt, list_choice_spellings
 from bot.plugins.spreadsheet_import.doubtful_rows import WHOLE_LIST, may_list_other_things
+from bot.plugins.spreadsheet_import.latest_plan import PlanInputs, latest_plan
 from bot.plugins.spreadsheet_import.models import (
     Entry,
     Fault,
@@ -36,6 +40,9 @@ from bot.plugins.spreadsheet_import.own_columns import services as own_columns
 from bot.plugins.spreadsheet_import.parser import parse_pasted
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 from bot.plugins.spreadsheet_import.rules import Holder, OrganisationPlan, PersonPlan, Plan
+
+MAX_LINES_READ_AT_ONCE = 50
+"""A longer paste would hold the writing thread, so the upload worker reads it."""
 
 
 def _current_preview(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
@@ -62,9 +69,11 @@ LIST_READ = MessageKind(
 
 
 def read_again(request: Request, pending: Import) -> Screen:
-    """Save a changed import and show it. A text is parsed now, a file by the upload worker."""
+    """Save a changed import and show it. Only a short text is not left to the upload worker."""
     parsed = None
-    if not pending.file:
+    text = "\n".join(pending.messages)
+    is_short = len(text) <= MAX_MESSAGE_UTF16_UNITS and text.count("\n") < MAX_LINES_READ_AT_ONCE
+    if is_short and not pending.file:
         region = request.store.cluster_settings.get().country
         parser = RowParser(list_choice_spellings(request.app.renderer.translator), region)
         columns = request.store.use(RegisterColumnRepository).list_all()
@@ -75,7 +84,7 @@ def read_again(request: Request, pending: Import) -> Screen:
 
 
 def save_parse_result(context: Context, queued: Import, parsed: ParsedList) -> None:
-    """Save what was read from a file and send the preview, unless the import has changed since.
+    """Save what the worker has read and send the preview, unless the import has changed since.
 
     The queued message holds no rows: the preview is made when it is sent. Of a file that did not
     arrive, the download worker has told the sender.
@@ -85,6 +94,12 @@ def save_parse_result(context: Context, queued: Import, parsed: ParsedList) -> N
         sender = context.store.people.get(queued.sent_by)
         notice = views.reading_screen(queued).marked(Marker.ORGANISATION)
         context.notify(sender, notice, kind=LIST_READ, key=str(queued.revision), about=queued)
+
+
+def delete_list(request: Request) -> None:
+    """Delete the user's list, once it is imported or discarded."""
+    request.store.use(ImportRepository).delete_of_person(request.actor.id)
+    latest_plan.forget()
 
 
 def show(context: Context, pending: Import) -> Screen:
@@ -101,10 +116,13 @@ def show(context: Context, pending: Import) -> Screen:
     return views.preview_screen(pending, pending.parsed, plan)
 
 
-def make_plan(context: Context, pending: Import) -> Plan:
-    """Compare the list with the participants as they are now, without changing anything."""
+def prepare_plan(context: Context, queued: Import, parsed: ParsedList) -> Callable[[], Plan]:
+    """Return a function that makes the plan which the preview will need, without the store."""
+    return partial(latest_plan.get_or_make, _load_plan_inputs(context, queued, parsed))
+
+
+def _load_plan_inputs(context: Context, pending: Import, parsed: ParsedList) -> PlanInputs:
     store = context.store
-    parsed = pending.parsed or ParsedList()
     entries = _spell_mailboxes_alike(context, parsed.entries)
     listed = store.listings.list_by_organisation()
     entries = list(erased_people.mark_entries(context, entries, listed))
@@ -118,14 +136,21 @@ def make_plan(context: Context, pending: Import) -> Plan:
     )
     if parsed.other_columns:
         entries = rules.name_by_numbers(entries, register.organisations)
-    plan = rules.plan_import(
+    return PlanInputs(
         entries,
         register,
         pending.shared_mailboxes,
         pending.same_organisations,
         pending.layout.column_answers,
     )
-    erased_people.drop_personal_cells(plan)
+
+
+def make_plan(context: Context, pending: Import) -> Plan:
+    """Compare the list with the participants as they are now, without changing anything."""
+    parsed = pending.parsed or ParsedList()
+    inputs = _load_plan_inputs(context, pending, parsed)
+    register = inputs.register
+    plan = latest_plan.get_or_make(inputs)
     names = {organisation.name for organisation in register.organisations}
     names |= {planned.organisation.name for planned in plan.organisations}
     # A sheet whose last participant is known has been imported already.
@@ -182,12 +207,9 @@ def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holde
     return holders
 
 
-def apply_plan(request: Request, plan: Plan) -> int:
-    """Store organisations, people and values, and return how many tasks staff are left with.
-
-    Only somebody who loses an address is told.
-    """
-    real_ids = {}  # by the ids in the plan, where those of new organisations are provisional
+def _save_cards(request: Request, plan: Plan) -> dict[int, int]:
+    """Store organisations and people, and return the real ids by those in the plan."""
+    real_ids = {}
     people: list[tuple[int, PersonPlan]] = []
     for planned in plan.organisations:
         details = planned.organisation.details
@@ -207,6 +229,17 @@ def apply_plan(request: Request, plan: Plan) -> int:
                 passed_addresses.enter_context(passing.passing_address(request, question.address))
         for organisation_id, person in people:
             _save_person(request, organisation_id, person)
+    return real_ids
+
+
+def apply_plan(request: Request, plan: Plan) -> int:
+    """Store organisations, people and values, and return how many tasks staff are left with.
+
+    Only somebody who loses an address is told.
+    """
+    real_ids = _save_cards(replace(request, defers_member_hooks=True), plan)
+    if plan.new or plan.completed:
+        members_have_changed(request)
     request.audit("participants imported", new=len(plan.new), completed=len(plan.completed))
 
     left_to_do = [ImportTask(row, note) for row, note in plan.unread_rows]

@@ -1,4 +1,4 @@
-"""Has an uploaded list read outside the transaction."""
+"""Has a file, or a long pasted list, read outside the transaction."""
 
 from __future__ import annotations
 
@@ -8,16 +8,16 @@ from bot.plugins.spreadsheet_import.models import Import, ParsedList
 from bot.plugins.spreadsheet_import.process import parse_in_subprocess
 from bot.plugins.spreadsheet_import.reading.sheets import UnreadableReason
 from bot.plugins.spreadsheet_import.repository import ImportRepository
-from bot.plugins.spreadsheet_import.services import save_parse_result
+from bot.plugins.spreadsheet_import.services import prepare_plan, save_parse_result
 from storage.database import Database
 
 
 async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Import) -> ParsedList:
-    content = await read_file(queued.file)
+    source = await read_file(queued.file) if queued.file else queued.messages
     settings = await database.read(lambda store: store.cluster_settings.get())
     columns = await database.read(lambda store: store.use(RegisterColumnRepository).list_all())
     return await parse_in_subprocess(
-        content, queued.layout, phone_region=settings.country, own_columns=columns
+        source, queued.layout, phone_region=settings.country, own_columns=columns
     )
 
 
@@ -26,6 +26,7 @@ KINDS = (
         list_queued=lambda store: store.use(ImportRepository).list_queued(),
         read=_read_spreadsheet,
         save=save_parse_result,
+        prepare=prepare_plan,
         lost=ParsedList(fault="lost"),
         broken=ParsedList(fault=UnreadableReason.BROKEN),
     ),

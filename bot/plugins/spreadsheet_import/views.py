@@ -163,6 +163,7 @@ def reading_screen(pending: Import) -> Screen:
             _discard_button(pending),
         ],
         source=ShowImport(pending.id),
+        text_input=_more_lines(pending),
     )
 
 
@@ -176,7 +177,10 @@ def read_screen(pending: Import) -> Screen:
 
 
 def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
-    buttons = [import_button().as_primary()]
+    send_again = import_button()
+    if parsed.fault == Fault.RUN_ON:  # its usual label would read as "import it anyway"
+        send_again = replace(send_again, label=Text("import-send-file"))
+    buttons = [send_again.as_primary()]
     if parsed.sheet:
         buttons.append(_layout_button(pending))
     buttons.append(_discard_button(pending))

@@ -11,6 +11,7 @@ import structlog
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.framework.uploads import ReadFile, Result, Upload, UploadKind
+from bot.lib.threads import run_in_thread
 from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from bot.runtime.workers.base import SleepingWorker
 from storage.database import Database, DatabaseUnavailableError
@@ -68,6 +69,15 @@ class UploadReadingWorker(SleepingWorker):
                 return kind.lost
             return None
 
+    async def _prepare(
+        self, kind: UploadKind[Upload, Result], upload: Upload, result: Result
+    ) -> None:
+        if prepare := kind.prepare:
+            work = await self._database.read(
+                lambda store: prepare(Context(self._now(), store, self._app), upload, result)
+            )
+            await run_in_thread(work)
+
     async def _commit_result(
         self, kind: UploadKind[Upload, Result], upload: Upload, result: Result
     ) -> None:
@@ -79,6 +89,7 @@ class UploadReadingWorker(SleepingWorker):
             )
 
         try:
+            await self._prepare(kind, upload, result)
             await commit(result)
         except DatabaseUnavailableError:
             raise

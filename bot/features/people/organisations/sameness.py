@@ -16,9 +16,9 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from enum import Enum, auto
+from enum import IntEnum, auto
 from functools import lru_cache
-from itertools import pairwise, permutations, product
+from itertools import chain, pairwise, permutations, product
 from typing import NamedTuple
 
 from bot.features.people.models import Listing, ListingDetails, Organisation, OrganisationDetails
@@ -55,7 +55,7 @@ _EMAIL = re.compile(r"[\w.+-]{1,64}@[\w.-]{1,250}\w")
 _SITE = re.compile(r"(?<![\w.@-])(?:www\.)?((?:[\w-]{2,63}\.){1,3}[a-z]{2,10})(?![\w@])")
 
 
-class Reason(Enum):
+class Reason(IntEnum):
     """Why two records seem to be one organisation. The stronger reasons come first."""
 
     NUMBER = auto()
@@ -107,7 +107,7 @@ class Match:
         return Reason.ABBREVIATION in reasons and bool(reasons & {Reason.EMAIL, Reason.PERSON})
 
 
-class _Side(Enum):
+class _Side(IntEnum):
     """Which clues fit each other: a short form fits a long one, and the others fit their like."""
 
     SHORT = auto()
@@ -141,12 +141,9 @@ class Traces:
                 self._domains[_domain_owner(text)] = text
             else:
                 self._contacts.add(clue)
-        for part in (details.address or "").split(","):
-            words = fold_words(part)
-            is_town = looks_like_place(part.strip()) and vocabulary.REGION_WORDS.isdisjoint(words)
-            if words and is_town:
-                self._towns[words[-1]] = part.strip()
-                break
+        if town := _find_town(details.address or ""):
+            folded_name, spelling = town
+            self._towns[folded_name] = spelling
         return self
 
     def overlaps(self, other: Traces) -> bool:
@@ -163,6 +160,16 @@ class Traces:
         if self._domains and other._domains:
             conflicts[Reason.OTHER_DOMAIN] = min(other._domains.values())
         return conflicts
+
+
+@lru_cache(maxsize=5_000)
+def _find_town(address: str) -> tuple[str, str] | None:
+    """Return the folded name of an address's town, and the town as it is written."""
+    for part in address.split(","):
+        words = fold_words(part)
+        if words and looks_like_place(part.strip()) and vocabulary.REGION_WORDS.isdisjoint(words):
+            return words[-1], part.strip()
+    return None
 
 
 def _domain_owner(domain: str) -> str:
@@ -186,8 +193,11 @@ class OrganisationIndex:
         """
         self.by_id: dict[int, Organisation] = {}
         self._ids_by_key: dict[str, set[int]] = defaultdict(set)
-        self._holders: dict[_Clue, dict[int, str]] = defaultdict(dict)
-        """For each clue, the text that gave it, by the id of the organisation."""
+        self._holders: dict[_Clue, Mapping[int, str]] = {}
+        """For each clue, the text that gave it, by the id of the organisation.
+
+        A name gives about sixty clues. Those that nobody else has share one mapping.
+        """
         self._common_clues: set[_Clue] = set()
         self._traces: dict[int, Traces] = defaultdict(Traces)
         self._ids_by_word: dict[str, set[int]] = defaultdict(set)
@@ -207,15 +217,23 @@ class OrganisationIndex:
             self._traces[organisation.id].add(details, people)
             for word in _list_words(details.short_name) + _list_words(details.full_name):
                 self._ids_by_word[word].add(organisation.id)
-            for clue, text in _list_clues(details, people):
-                self._holders[clue].setdefault(organisation.id, text)
+            for clues, text in _list_clues(details, people):
+                self._put_clues(clues, organisation.id, text)
+
+    def _put_clues(self, clues: Iterable[_Clue], organisation_id: int, text: str) -> None:
+        holder = {organisation_id: text}
+        for clue in clues:
+            known = self._holders.setdefault(clue, holder)
+            if organisation_id not in known and len(known) <= MAX_SHARERS:  # more change nothing
+                self._holders[clue] = {**known, **holder}
 
     def _put_former_name(self, organisation_id: int, name: str) -> None:
         for clue in _list_name_clues(name):
             if clue.reason is Reason.SIMILAR_NAME:
-                self._holders[clue._replace(reason=Reason.FORMER_NAME)][organisation_id] = name
+                former = clue._replace(reason=Reason.FORMER_NAME)
+                self._holders[former] = {**self._holders.get(former, {}), organisation_id: name}
             else:
-                self._holders[clue].setdefault(organisation_id, name)
+                self._put_clues([clue], organisation_id, name)
 
     def ignore_common_contacts(self, groups: Iterable[Sequence[ListingDetails]]) -> None:
         """Learn from a whole list, given as each organisation's people, which clues say nothing."""
@@ -285,9 +303,8 @@ class OrganisationIndex:
     ) -> dict[int, dict[Reason, str]]:
         """Return what speaks for each organisation that resembles these details, by its id."""
         reasons_by_id: dict[int, dict[Reason, str]] = defaultdict(dict)
-        for clue, _text in _list_clues(details, people):
-            fitting = clue._replace(side=_FITTING_SIDE[clue.side])
-            sought = [fitting]
+        for clue in chain.from_iterable(clues for clues, _text in _list_clues(details, people)):
+            sought = [_Clue(clue.reason, clue.key, _FITTING_SIDE[clue.side])]
             if clue.reason is Reason.SIMILAR_NAME:
                 sought.append(clue._replace(reason=Reason.FORMER_NAME))
             for each in sought:
@@ -392,17 +409,17 @@ def _rank(match: Match) -> tuple[bool, int, int, bool, int]:
 
 def _list_clues(
     details: OrganisationDetails, people: Sequence[ListingDetails]
-) -> Iterator[tuple[_Clue, str]]:
-    """Yield each clue with the text that gave it."""
-    for name in (details.short_name, details.full_name):
-        for clue in _list_name_clues(name):
-            yield clue, name
+) -> Iterator[tuple[Sequence[_Clue], str]]:
+    """Yield the clues that each text gives, with that text."""
+    for name in _list_names(details):
+        yield _list_name_clues(name), name
     contact = fold_case(details.partner_contact or "")
     mailboxes = [ListingDetails(email=email) for email in _EMAIL.findall(contact)]
-    yield from _list_contact_clues([*people, *mailboxes])
+    for clue, text in _list_contact_clues([*people, *mailboxes]):
+        yield [clue], text
     for site in _SITE.findall(contact):
         if not _PUBLIC_DOMAIN.fullmatch(site):
-            yield _Clue(Reason.DOMAIN, site), site
+            yield [_Clue(Reason.DOMAIN, site)], site
 
 
 def _list_contact_clues(people: Sequence[ListingDetails]) -> Iterator[tuple[_Clue, str]]:
@@ -415,10 +432,16 @@ def _list_contact_clues(people: Sequence[ListingDetails]) -> Iterator[tuple[_Clu
                 yield _Clue(Reason.DOMAIN, domain), domain
         if person.phone:
             yield _Clue(Reason.PHONE, person.phone.partition(";")[0]), person.phone
-        if person.name and is_full_name(person.name):
-            # «Орлова Анна Ильинична» is also «Орлова А. И.», in any order.
-            words = sorted(fold_words(surname_with_initials(person.name)))
-            yield _Clue(Reason.PERSON, " ".join(words)), person.name
+        if person.name and (key := _to_person_key(person.name)):
+            yield _Clue(Reason.PERSON, key), person.name
+
+
+@lru_cache(maxsize=5_000)
+def _to_person_key(name: str) -> str:
+    """Return what «Орлова Анна Ильинична» and «А. И. Орлова» share; "" for no full name."""
+    if not is_full_name(name):
+        return ""
+    return " ".join(sorted(fold_words(surname_with_initials(name))))
 
 
 @lru_cache(maxsize=20_000)
@@ -445,7 +468,7 @@ def _list_words(name: str) -> tuple[str, ...]:
     return tuple(words[:_MAX_COMPARED_WORDS])
 
 
-@lru_cache(maxsize=20_000)
+@lru_cache(maxsize=2_000)  # each entry takes about 10 KB
 def _list_name_clues(name: str) -> tuple[_Clue, ...]:
     words = _list_significant_words(name)
     clues = [

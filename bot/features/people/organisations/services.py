@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, replace
+from dataclasses import replace
 
 from bot.features.people import activity
 from bot.features.people.listings import services as listings
@@ -64,9 +64,9 @@ def add_organisation(
 def save_details(request: Request, old: Organisation, details: OrganisationDetails) -> None:
     """Store the details without a history; raise Refusal if another organisation has the INN."""
     if details.inn and details.inn != old.details.inn:
-        for other in request.store.organisations.list_all():
-            if other.details.inn == details.inn:
-                raise Refusal("organisation-inn-taken", name=other.name)
+        other = request.store.organisations.find_by_inn(details.inn)
+        if other:
+            raise Refusal("organisation-inn-taken", name=other.name)
     request.store.organisations.update_details(old.id, details)
     if details.short_name != old.name:
         activity.record(request, Act.ORGANISATION_RENAMED, organisation_id=old.id, value=old.name)
@@ -74,8 +74,8 @@ def save_details(request: Request, old: Organisation, details: OrganisationDetai
 
 def update_details(request: Request, old: Organisation, details: OrganisationDetails) -> None:
     """Store the details and add each change to the history, which the edit form does by itself."""
-    old_values = asdict(old.details)
-    changed = {key: value for key, value in asdict(details).items() if value != old_values[key]}
+    old_values = vars(old.details)
+    changed = {key: value for key, value in vars(details).items() if value != old_values[key]}
     if not changed:
         return
     save_details(request, old, details)

@@ -22,6 +22,7 @@ import-paste-too-long = <b>This part was not added: the list is too long for a t
 
 import-reading = Reading the list
 import-reading-details = It usually takes a few seconds.
+import-send-file = Send a file
 import-show = Show result
 import-unreadable-broken = The file cannot be read
 import-unreadable-broken-body = Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.

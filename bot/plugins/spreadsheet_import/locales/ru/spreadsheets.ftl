@@ -22,6 +22,7 @@ import-paste-too-long = <b>Эта часть не добавлена: для т�
 
 import-reading = Читаем список
 import-reading-details = Обычно это занимает несколько секунд.
+import-send-file = Отправить файл
 import-show = Показать результат
 import-unreadable-broken = Файл не читается
 import-unreadable-broken-body = Откройте его в Excel, сохраните как «Книга Excel (.xlsx)» и пришлите ещё раз.

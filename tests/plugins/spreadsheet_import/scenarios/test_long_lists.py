@@ -1,0 +1,39 @@
+"""A long list is planned once, and is parsed and planned off the writing thread."""
+
+from __future__ import annotations
+
+from unittest.mock import Mock
+
+import pytest
+
+from bot.plugins.spreadsheet_import import rules, services
+from tests.plugins.spreadsheet_import.steps import paste_list
+from tests.support.labels import has_text, ru
+from tests.support.steps.people import register_organisers
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+LINES = [f"ООО «Завод № {number}»" for number in range(services.MAX_LINES_READ_AT_ONCE + 10)]
+
+
+async def test_long_paste_is_read_by_the_worker_and_planned_once(
+    world: World, monkeypatch: pytest.MonkeyPatch
+):
+    await register_organisers(world)
+    plan_import = Mock(wraps=rules.plan_import)
+    monkeypatch.setattr(rules, "plan_import", plan_import)
+    monkeypatch.setattr(services, "parse_pasted", Mock(side_effect=AssertionError))
+
+    await paste_list(world, "\n".join(LINES[:-5]))
+    await world.says(ORGANISER, "\n".join(LINES[-5:]))
+    await world.presses(ORGANISER, ru("import-confirm"))
+
+    assert await world.rows("SELECT count(*) FROM organisations") == [(len(LINES),)]
+    assert plan_import.call_count == 2  # one for each preview
+
+
+async def test_table_with_run_on_statuses_asks_for_a_file(world: World):
+    await register_organisers(world)
+    table = "Название Статус Примечание\nООО Лад участник с мая\nАО Луч пока думает ждём"
+    assert has_text(await paste_list(world, table), "import-unreadable-run_on")
+    assert world.keyboard(ORGANISER)[0] == [ru("import-send-file")]
