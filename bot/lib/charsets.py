@@ -9,6 +9,9 @@ from charset_normalizer import from_bytes
 
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER, SOUTH_SLAVIC_LETTERS
 
+_ASCII = bytes(range(128))
+_SAMPLE_BYTES = 200_000
+"""How much of a text, after its ASCII beginning, decides its charset."""
 _MISREAD = re.compile(
     f"[{SOUTH_SLAVIC_LETTERS}]|[À-ÿ]{{4}}"
     rf"|^[\0-\x7f]*\b[{CYRILLIC_LOWER}à-ÿ][{CYRILLIC_UPPER}À-Þ]+\b"
@@ -29,6 +32,12 @@ def decode_text(content: bytes, charsets: Sequence[str]) -> str:
     non_ascii_count = len(utf8) - len(utf8.encode("ascii", "ignore"))
     if utf8.count("\ufffd") * 4 <= non_ascii_count:
         return utf8
+    del utf8  # up to 40 MB
+    ascii_length = len(content) - len(content.lstrip(_ASCII))
+    sample = content[: ascii_length // 2 * 2 + _SAMPLE_BYTES]  # UTF-16 needs an even length
     # By default the library gives up on a text as short as «Yes».
-    matches = from_bytes(content, cp_isolation=list(charsets), threshold=1.0)
-    return min(map(str, matches), key=lambda text: bool(_MISREAD.search(text)), default=utf8)
+    matches = from_bytes(sample, cp_isolation=list(charsets), threshold=1.0)
+    best = min(matches, key=lambda match: bool(_MISREAD.search(str(match))), default=None)
+    if best is None:
+        return content.decode("utf-8-sig", "replace")
+    return content.decode(best.encoding, "replace")

@@ -29,11 +29,14 @@ from bot.lib.platform_support import (
     LIMIT_EXIT_CODES,
     STOP_EXIT_CODES,
     connect_to_parent,
+    limit_heap,
     limit_resources,
     start_child,
 )
 
 MAX_MEMORY_BYTES = 1024**3
+UPLOAD_HEAP_BYTES = 144 * 1024**2
+"""What the reader of an uploaded file may allocate, so that it and the bot stay within 300 MB."""
 MAX_OUTPUT_BYTES = 64 * 1024**2
 MAX_CPU_SECONDS = 30
 """The default limit. It counts processor time, so a busy machine only delays a result."""
@@ -116,7 +119,10 @@ class ChildProcess:
 
 
 async def run_limited(
-    function: Callable[..., object], *arguments: object, cpu_seconds: int = MAX_CPU_SECONDS
+    function: Callable[..., object],
+    *arguments: object,
+    cpu_seconds: int = MAX_CPU_SECONDS,
+    heap_bytes: int = MAX_MEMORY_BYTES,
 ) -> Any:  # noqa: ANN401 - decoded JSON
     """Return `function(*arguments)`, computed in a new process without our secrets.
 
@@ -126,12 +132,13 @@ async def run_limited(
     Args:
         function: A module-level function. The child imports its module on every call.
         cpu_seconds: The limit of processor time, not counting imports.
+        heap_bytes: The limit of allocated memory, not counting code and mapped files.
 
     Raises:
         LimitExceededError: If the child exceeds a limit.
         ProcessFailedError: If `function` raises or the child dies.
     """
-    call = partial(_call_for_json, function, *arguments)
+    call = partial(_call_for_json, heap_bytes, function, *arguments)
     for _ in range(MAX_RESTARTS):
         with suppress(StoppedError):
             return await _run_in_new_child(call, cpu_seconds)
@@ -153,7 +160,8 @@ async def _run_in_new_child(call: Callable[[], bytes], cpu_seconds: int) -> obje
         raise ProcessFailedError(type(error).__name__) from None
 
 
-def _call_for_json(function: Callable[..., object], *arguments: object) -> bytes:
+def _call_for_json(heap_bytes: int, function: Callable[..., object], *arguments: object) -> bytes:
+    limit_heap(heap_bytes)
     text = json.dumps(function(*arguments), default=vars, ensure_ascii=False)
     return text.encode(errors="replace")
 

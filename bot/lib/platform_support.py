@@ -135,6 +135,10 @@ if sys.platform != "win32":
         _set_limit(resource.RLIMIT_AS, memory_bytes, memory_bytes)
         _set_limit(resource.RLIMIT_CORE, 0, 0)
 
+    def limit_heap(size_bytes: int) -> None:
+        """Limit the memory that this process allocates, for good. Only Linux enforces it."""
+        _set_limit(resource.RLIMIT_DATA, size_bytes, size_bytes)
+
     def _set_limit(kind: int, soft_limit: int, hard_limit: int) -> None:
         # Linux refuses only if a stricter limit is in force. macOS also refuses ours for memory.
         with suppress(ValueError):
@@ -195,6 +199,9 @@ else:
 
     def limit_resources(*, cpu_seconds: int, memory_bytes: int) -> None:
         """Do nothing: Python cannot set such limits here."""
+
+    def limit_heap(size_bytes: int) -> None:
+        """Do nothing, as `limit_resources`."""
 
     def start_child(
         command: Sequence[str], pipe: Connection, *, stderr: int | None, env: Mapping[str, str]

@@ -17,7 +17,7 @@ from bot.lib.parsing.rich_text import RichText, html_text_length, strip_html
 from bot.lib.parsing.text import shorten_line
 from bot.lib.refusal import Refusal
 from bot.plugins.spreadsheet_import.models import OWN_COLUMN, Import, Layout, ParsedList
-from bot.plugins.spreadsheet_import.parser import MAX_ROWS
+from bot.plugins.spreadsheet_import.reading.trimming import MAX_ROWS
 from bot.plugins.spreadsheet_import.repository import ImportRepository
 
 EXTENSIONS = (".xlsx", ".xls", ".xlsm", ".ods", ".csv")

@@ -45,15 +45,18 @@ from bot.plugins.spreadsheet_import.models import (
 )
 from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
 from bot.plugins.spreadsheet_import.own_columns.stated_units import add_stated_units
-from bot.plugins.spreadsheet_import.reading.sheets import ExcludedCell, Row, UnreadableReason
+from bot.plugins.spreadsheet_import.reading.sheets import (
+    ExcludedCell,
+    FirstRows,
+    Row,
+    UnreadableReason,
+)
+from bot.plugins.spreadsheet_import.reading.trimming import GLANCED_ROWS, MAX_ROWS
 from bot.plugins.spreadsheet_import.repairs import is_placeholder, split_inn_and_kpp
 from bot.plugins.spreadsheet_import.vocabulary import DITTO_MARKS, DITTO_WORDS, TOTAL_LABELS
 
-MAX_ROWS = 5000
 _HEADER_CHOICES = 10
 _SHOWN_VALUES = 3
-_GLANCED_ROWS = 60
-"""How much of an unread sheet shows whether it has participants."""
 _TOTAL_LABEL = re.compile(TOTAL_LABELS)
 _DITTO = re.compile(rf"(?:{DITTO_WORDS})\.?|{DITTO_MARKS}|//|[\"»]", re.IGNORECASE)
 _LIST_NUMBER = re.compile(r"\d{1,4}(?:\.\d{1,3})?[.)]?")
@@ -103,7 +106,7 @@ def parse_sheets(
     entries = []
     if NAME_COLUMNS.isdisjoint(keys.values()) and not is_keyed_by_number:
         fault = Fault.NO_NAMES
-    elif len(rows) > MAX_ROWS:
+    elif isinstance(rows, FirstRows) or len(rows) > MAX_ROWS:
         fault = UnreadableReason.TOO_LARGE
         skipped = []
     elif not body:
@@ -231,7 +234,7 @@ def _note_other_sheets(
     for number, (title, rows) in enumerate(sheets.items(), start=1):
         if number == read_sheet or not rows:
             continue
-        parsed = parse_sheets({title: rows[:_GLANCED_ROWS]}, Layout(), parser)
+        parsed = parse_sheets({title: rows[:GLANCED_ROWS]}, Layout(), parser)
         names = [
             each.values["short_name"] for each in parsed.entries if "short_name" in each.values
         ]

@@ -8,7 +8,12 @@ from zoneinfo import ZoneInfo
 import structlog
 
 from bot.framework.i18n import Translator
-from bot.lib.limited_process import LimitExceededError, ProcessFailedError, run_limited
+from bot.lib.limited_process import (
+    UPLOAD_HEAP_BYTES,
+    LimitExceededError,
+    ProcessFailedError,
+    run_limited,
+)
 from bot.plugins.figures.columns.models import RegisterColumn
 from bot.plugins.spreadsheet_import.cells import RowParser, Spellings, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import Layout, ParsedList
@@ -33,7 +38,15 @@ async def parse_in_subprocess(
     # Done here, because the child process would have to parse all the locale files for it.
     spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))
     try:
-        output = await run_limited(_parse, source, layout, spellings, phone_region, own_columns)
+        output = await run_limited(
+            _parse,
+            source,
+            layout,
+            spellings,
+            phone_region,
+            own_columns,
+            heap_bytes=UPLOAD_HEAP_BYTES,
+        )
         return ParsedList.from_json(output)
     except LimitExceededError:
         return ParsedList(fault=UnreadableReason.TOO_LARGE)

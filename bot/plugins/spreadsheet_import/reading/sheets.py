@@ -13,14 +13,23 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from enum import StrEnum
-from zipfile import BadZipFile
+from itertools import islice
+from zipfile import BadZipFile, ZipFile
 
 import python_calamine as calamine
 
 from bot.lib.archives import measure_unpacked_bytes
 from bot.lib.charsets import decode_text
 from bot.plugins.spreadsheet_import.reading.number_formats import format_number
-from bot.plugins.spreadsheet_import.reading.styles import PLAIN, Place, SheetStyles, read_styles
+from bot.plugins.spreadsheet_import.reading.ods import CONTENT_PART, trim_ods
+from bot.plugins.spreadsheet_import.reading.styles import PLAIN, Place, SheetStyles
+from bot.plugins.spreadsheet_import.reading.trimming import (
+    GLANCED_ROWS,
+    MAX_ROWS,
+    TrimmedSheet,
+    copy_with_parts,
+)
+from bot.plugins.spreadsheet_import.reading.xlsx import trim_xlsx
 from bot.plugins.spreadsheet_import.repairs import unwrap_cell
 
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
@@ -33,6 +42,7 @@ _ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")
 _CSV_CHARSETS = ("utf_16", "cp1251", "cp866", "cp1252", "mac_cyrillic")
 """What Excel and accounting programs write besides UTF-8."""
 _SEPARATORS = ";\t,|"
+_LINE = re.compile(r"[^\r\n]*(?:\r\n?|\n)|[^\r\n]+")
 _SAMPLE_CHARS = 100_000
 _SEPARATOR_SAMPLE_LINES = 100
 
@@ -41,6 +51,12 @@ _MAX_CELL_CHARS = 32_767
 
 Row = tuple[int, tuple[str, ...]]
 """The 1-based row number and the row's cells."""
+_Grid = dict[int, dict[int, str]]
+"""The texts of the cells that are not empty, by row and column, both counted from 0."""
+
+
+class FirstRows(list[Row]):
+    """The beginning of a sheet that has more than MAX_ROWS."""
 
 
 class NumberCell(str):
@@ -88,7 +104,8 @@ class UnreadableSpreadsheetError(Exception):
 def read_sheets(content: bytes) -> dict[str, list[Row]]:
     """Return the non-empty rows of each visible, non-empty sheet, by sheet name.
 
-    The format is detected from the content; a CSV file has one sheet, named "".
+    The format is detected from the content; a CSV file has one sheet, named "". A sheet with more
+    than MAX_ROWS is given as `FirstRows`, unless the file has no other to import.
 
     Raises:
         UnreadableSpreadsheetError: If the file is corrupt, password-protected or too large.
@@ -96,29 +113,63 @@ def read_sheets(content: bytes) -> dict[str, list[Row]]:
     if content.startswith((_ZIP_MAGIC, _OLE_MAGIC)):
         sheets = dict(_read_workbook(content))
     else:
-        sheets = {"": _list_shown_rows(_read_csv(content), SheetStyles())}
-    return {name: rows for name, rows in sheets.items() if rows}
+        sheets = {"": _list_csv_rows(content)}
+    sheets = {name: rows for name, rows in sheets.items() if rows}
+    if sheets and all(isinstance(rows, FirstRows) for rows in sheets.values()):
+        raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
+    return sheets
 
 
 def _read_workbook(content: bytes) -> Iterator[tuple[str, list[Row]]]:
     _check_unpacked_size(content)
+    file, trimmed_sheets = _trim(content)
     try:
-        book = calamine.CalamineWorkbook.from_filelike(io.BytesIO(content))
-        styles_by_sheet = read_styles(content)
+        book = calamine.CalamineWorkbook.from_filelike(file)
         for sheet in book.sheets_metadata:
             if sheet.visible is calamine.SheetVisibleEnum.Visible:
                 cells = book.get_sheet_by_name(sheet.name)
-                if cells.start is None:
-                    continue
-                styles = styles_by_sheet.get(sheet.name, SheetStyles(is_known=False))
-                styles.merged += cells.merged_cell_ranges or ()
-                yield sheet.name, _list_shown_rows(cells.iter_rows(), styles, cells.start[1])
+                yield sheet.name, _read_sheet(cells, trimmed_sheets.get(sheet.name))
     except calamine.PasswordError:
         raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
     except calamine.CalamineError:
         if _ENCRYPTION_MARKER in content:
             raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
         raise UnreadableSpreadsheetError(UnreadableReason.BROKEN) from None
+
+
+def _trim(content: bytes) -> tuple[io.BytesIO, dict[str, TrimmedSheet]]:
+    """Return a trimmed XLSX or ODS file with its sheets; another or a damaged one as it is."""
+    try:
+        with ZipFile(io.BytesIO(content)) as archive:
+            is_ods = CONTENT_PART in archive.namelist()
+            book = trim_ods(archive) if is_ods else trim_xlsx(archive)
+        filled = [sheet for sheet in book.sheets.values() if sheet.rows]
+        if not (filled and all(sheet.is_oversized for sheet in filled)):
+            file = copy_with_parts(content, book.parts)
+            for sheet in filled:
+                sheet.rows.clear()  # frees the memory for calamine
+            return file, book.sheets
+    except MemoryError:
+        raise
+    except Exception:  # noqa: BLE001 - zipfile, zlib and lxml each have their own errors
+        return io.BytesIO(content), {}
+    raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
+
+
+def _read_sheet(cells: calamine.CalamineSheet, trimmed: TrimmedSheet | None) -> list[Row]:
+    if cells.start is None:
+        return []
+    numbered_rows: Iterable[tuple[int, Sequence[object]]]
+    if trimmed:
+        styles = trimmed.styles
+        numbered_rows = zip(trimmed.row_numbers, cells.iter_rows(), strict=False)
+    else:
+        styles = SheetStyles(is_known=False, merged=list(cells.merged_cell_ranges or ()))
+        numbered_rows = enumerate(cells.iter_rows())
+    grid = _to_grid(numbered_rows, cells.start[1], styles)
+    if (trimmed and trimmed.is_oversized) or (not trimmed and len(grid) > MAX_ROWS):
+        return FirstRows(_list_shown_rows(dict(islice(grid.items(), GLANCED_ROWS)), styles))
+    return _list_shown_rows(grid, styles)
 
 
 def _check_unpacked_size(content: bytes) -> None:
@@ -132,45 +183,60 @@ def _check_unpacked_size(content: bytes) -> None:
         raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
 
 
-def _list_shown_rows(
-    rows: Iterable[Sequence[object]], styles: SheetStyles, first_column: int = 0
-) -> list[Row]:
-    """Return the rows that are not empty, without the hidden columns.
+def _to_grid(
+    rows: Iterable[tuple[int, Sequence[object]]], first_column: int, styles: SheetStyles
+) -> _Grid:
+    """Return the rows that are not blank. Of an untrimmed sheet, only one more than MAX_ROWS.
 
     Args:
         first_column: How many empty columns `rows` lack at their start.
     """
-    grid: dict[int, dict[int, str]] = {}
-    for row, values in enumerate(rows):
-        if values.count("") == len(values):  # one stray cell can bring a million such rows
+    grid = {}
+    for row, values in rows:
+        if values.count("") == len(values):  # a stray cell can bring 65,000 such rows
             continue
-        grid[row] = {}
+        texts = {}
         for column, value in enumerate(values, first_column):
-            grid[row][column] = _cell_text(value, (row, column), styles)
+            if value != "":
+                texts[column] = _cell_text(value, (row, column), styles)
+        if any(map(str.strip, texts.values())):
+            grid[row] = texts
+        if len(grid) > MAX_ROWS and not styles.is_known:
+            break
+    return grid
+
+
+def _list_shown_rows(grid: _Grid, styles: SheetStyles) -> list[Row]:
+    """Return the rows that are not empty, without hidden columns and blank ones at either side."""
+    filled = {column for texts in grid.values() for column, text in texts.items() if text.strip()}
+    if not filled:
+        return []
+    columns = set(range(min(filled), max(filled) + 1)) - styles.hidden_columns
     for row, column in styles.uncalculated:
-        if column in grid.get(row, ()):
+        if row in grid:
             grid[row][column] = UNCALCULATED
     for first, last in styles.merged:
-        _spread_merged_cell(grid, first, last, styles)
+        _spread_merged_cell(grid, first, last, columns, styles)
 
+    visible = sorted(columns)
     shown_rows = []
     for row, texts in grid.items():
-        visible = [column for column in texts if column not in styles.hidden_columns]
-        if any(texts[column].strip() for column in visible):
-            cells = [_unless_excluded(texts[column], (row, column), styles) for column in visible]
+        if any(texts.get(column, "").strip() for column in visible):
+            cells = [_unless_excluded(texts.get(each, ""), (row, each), styles) for each in visible]
             shown_rows.append((row + 1, tuple(cells)))
     return shown_rows
 
 
 def _spread_merged_cell(
-    grid: dict[int, dict[int, str]], first: Place, last: Place, styles: SheetStyles
+    grid: _Grid, first: Place, last: Place, visible_columns: set[int], styles: SheetStyles
 ) -> None:
     """Repeat a merged cell in each of its rows, in the first of its columns that is visible."""
     top, left = first
     bottom, right = last
-    top_row = grid.get(top, {})
-    text = top_row.get(left, "")
-    columns = sorted((top_row.keys() & range(left, right + 1)) - styles.hidden_columns)
+    if top not in grid:
+        return
+    text = grid[top].get(left, "")
+    columns = sorted(column for column in visible_columns if left <= column <= right)
     for row in grid.keys() & range(top, bottom + 1):
         for column in columns:
             grid[row][column] = text if column == columns[0] else CoveredCell()
@@ -198,30 +264,49 @@ def _cell_text(cell: object, place: Place, styles: SheetStyles) -> str:
     return unwrap_cell(str(cell)[:_MAX_CELL_CHARS])
 
 
+def _list_csv_rows(content: bytes) -> list[Row]:
+    rows: list[Row] = []
+    for number, cells in enumerate(_read_csv(content), start=1):
+        if not any(cells):
+            continue
+        texts = tuple(unwrap_cell(cell[:_MAX_CELL_CHARS]) for cell in cells)
+        if any(map(str.strip, texts)):
+            rows.append((number, texts))
+        if len(rows) > MAX_ROWS:
+            return FirstRows(rows[:GLANCED_ROWS])
+    return rows
+
+
 def _read_csv(content: bytes) -> Iterator[list[str]]:
     """Yield the rows in any likely encoding and separator: Russian Excel writes cp1251 and ";"."""
     text = decode_text(content, _CSV_CHARSETS)
     if "\0" in text:
         raise UnreadableSpreadsheetError(UnreadableReason.BROKEN)
-    first_line, _, rest = text.partition("\n")
+    first_line = text[:_SAMPLE_CHARS].partition("\n")[0]
     directive = first_line.strip().strip('"')
     if directive.lower().startswith("sep="):
         separator = directive[4:5] or ";"
         yield []  # keeps the row numbers aligned with the file
-        text = rest
+        text = text[len(first_line) + 1 :]
     else:
         separator = max(_SEPARATORS, key=lambda candidate: _separator_score(text, candidate))
     try:
-        yield from _split_rows(_escape_stray_quotes(text, separator), separator)
+        yield from _split_rows(text, separator, _escape_stray_quotes(text, separator))
     except (csv.Error, ValueError):
         raise UnreadableSpreadsheetError(UnreadableReason.BROKEN) from None
 
 
-def _escape_stray_quotes(text: str, separator: str) -> str:
-    """Quote each cell that is not properly quoted, or `csv` would read `"Лад" ООО` as `Лад ООО`."""
+def _escape_stray_quotes(text: str, separator: str) -> Iterator[str]:
+    """Yield the lines with each cell properly quoted, or `csv` would read `"Лад" ООО` as `Лад ООО`.
+
+    It goes row by row, so that the rest of an oversized file is not read.
+    """
     ends = re.escape(separator) + r"\r\n"
-    cell = re.compile(rf'"(?>(?:[^"]++|"")*)" *(?![^{ends}])|(?P<bare>[^{ends}]+)')
-    return cell.sub(_quote_if_bare, text)
+    quoted = rf'"(?>(?:[^"]++|"")*)" *(?![^{ends}])'
+    cell = re.compile(rf"{quoted}|(?P<bare>[^{ends}]+)")
+    row = re.compile(rf"(?:{quoted}|[^{ends}]+|{re.escape(separator)}+)*(?:\r\n?|\n|\Z)")
+    for match in row.finditer(text):
+        yield from _split_lines(cell.sub(_quote_if_bare, match[0]))
 
 
 def _quote_if_bare(cell: re.Match[str]) -> str:
@@ -231,10 +316,14 @@ def _quote_if_bare(cell: re.Match[str]) -> str:
     return f'"{escaped}"'
 
 
-def _split_rows(text: str, separator: str) -> Iterator[list[str]]:
-    lines = io.StringIO(text, newline="").readlines()
+def _split_lines(text: str) -> Iterator[str]:
+    return (line[0] for line in _LINE.finditer(text))
+
+
+def _split_rows(text: str, separator: str, lines: Iterable[str]) -> Iterator[list[str]]:
+    """Yield the rows of `lines`, which are those of `text`, perhaps with other quotes."""
     # If every line is a whole row, an unpaired quote must not join it to the next one.
-    counts = {line.count(separator) for line in lines if line.strip()}
+    counts = {line.count(separator) for line in _split_lines(text) if line.strip()}
     if len(counts) == 1 and 0 not in counts:
         for line in lines:
             yield from csv.reader([line], delimiter=separator)
@@ -249,7 +338,8 @@ def _separator_score(text: str, separator: str) -> int:
     expects neither such lists nor title rows.
     """
     sample = "\n".join(text[:_SAMPLE_CHARS].splitlines()[:_SEPARATOR_SAMPLE_LINES])
-    widths = Counter(len(row) for row in _split_rows(sample, separator) if row)
+    rows = _split_rows(sample, separator, _split_lines(sample))
+    widths = Counter(len(row) for row in rows if row)
     unsplit = widths.pop(1, 0)
     if separator == "," and widths.total() < unsplit:
         return 0

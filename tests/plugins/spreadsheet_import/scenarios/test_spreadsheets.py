@@ -107,6 +107,8 @@ async def test_long_paste_loses_no_rows(mailing: World, is_page: bool) -> None:
         await browser.opens("/participants")
         await browser.presses(ru("directory-import"))
         await browser.fills(import_source=text)
+        await mailing.settle()
+        await browser.reloads()
         await browser.presses(ru("import-confirm"))
     else:
         await import_list(mailing, text)

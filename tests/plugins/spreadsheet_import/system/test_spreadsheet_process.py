@@ -5,6 +5,7 @@ from __future__ import annotations
 from io import BytesIO
 from typing import Any
 
+import pytest
 from xlsxwriter import Workbook
 
 from bot.plugins.spreadsheet_import.models import Layout
@@ -24,14 +25,17 @@ def make_workbook(*rows: tuple[Any, ...], distant_cell: tuple[int, int]) -> byte
     return buffer.getvalue()
 
 
-async def test_million_empty_rows_are_skipped() -> None:
-    content = make_workbook(HEADER, ("ООО «Ромашка»", 5499000018), distant_cell=(1_048_575, 3))
+@pytest.mark.parametrize("column", [3, 16_383])
+async def test_million_empty_rows_are_skipped(column: int) -> None:
+    content = make_workbook(HEADER, ("ООО «Ромашка»", 5499000018), distant_cell=(1_048_575, column))
     listing = await parse_in_subprocess(content, Layout())
     assert [entry.values["inn"] for entry in listing.entries] == ["5499000018"]
 
 
-async def test_sheet_over_the_memory_limit_is_reported_as_too_large() -> None:
-    listing = await parse_in_subprocess(
-        make_workbook(HEADER, distant_cell=(1_048_575, 1_000)), Layout()
-    )
+async def test_sheet_over_the_memory_limit_is_reported_as_too_large(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr("bot.plugins.spreadsheet_import.process.UPLOAD_HEAP_BYTES", 1024**2)
+    rows = [(f"{number} {'я' * 32_000}",) for number in range(100)]
+    listing = await parse_in_subprocess(make_workbook(HEADER, *rows, distant_cell=(0, 3)), Layout())
     assert listing.fault == "too_large"

@@ -16,8 +16,9 @@ from bot.lib.parsing.person_names import NameAndPosition, split_name_and_positio
 from bot.plugins.figures.vocabulary.headings import HEADING_SYNONYMS
 from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
 from bot.plugins.spreadsheet_import.models import Entry, Layout, ParsedList
-from bot.plugins.spreadsheet_import.parser import MAX_ROWS, parse_pasted, parse_sheets
+from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
 from bot.plugins.spreadsheet_import.pasted import join_messages
+from bot.plugins.spreadsheet_import.reading.trimming import MAX_ROWS
 
 INN = "5499000018"
 OTHER_INN = "5499000025"
