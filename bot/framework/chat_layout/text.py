@@ -14,9 +14,9 @@ from bot.lib.plain_dataclasses import replace
 from bot.lib.vocabulary.typography import WORDS_BEFORE_NO_BREAK_SPACE
 
 _QUOTATION_TAG = re.compile(r"</?blockquote[^>]*>")
-_SPACE_AROUND_QUOTATION = re.compile(r"\n+(?=<blockquote)|(?<=</blockquote>)\n+")
+_SPACE_AROUND_QUOTATION = re.compile(r"(?<!\n)\n+(?=<blockquote)|(?<=</blockquote>)\n+")
 _NO_BREAK_PLACE = re.compile(
-    r"(?P<verbatim><(?P<tag>a|code|pre)\b.*?</(?P=tag)>|<[^>]*>|[/@][^\s<]* )"
+    r"(?P<verbatim><(?P<tag>a|code|pre)\b.*?</(?P=tag)>|<[^>]*>|[/@][^\s<]{0,200}+ )"
     rf"|(?<![^\s>(«“])(?:(?:{'|'.join(WORDS_BEFORE_NO_BREAK_SPACE)}) |\d+ (?=[^\W\d]))"
     r"| (?=[—·] )"
     r"|(?<=—) (?=<b>\d)"  # the count after a bar
