@@ -18,6 +18,7 @@ from tempfile import TemporaryDirectory
 from typing import Any, TypeVar
 
 from bot.features.absentee.callbacks import SendNow
+from bot.features.absentee.forms import MAX_QUESTIONS
 from bot.features.assembly.callbacks import ShowMinutes
 from bot.features.assembly.models import (
     Ballot,
@@ -179,7 +180,7 @@ def _cast_votes(request: Request, ballot: Ballot, texts: Texts) -> None:
 
 async def _add_absentee_vote(cluster: Cluster, size: Size, texts: Texts) -> None:
     await _set_next_id(cluster, OPEN_VOTE, *_MEETING_TABLES)
-    questions = [texts.sentence() for _ in range(size.items)]
+    questions = [texts.sentence() for _ in range(MAX_QUESTIONS * size.items // 100)]
     starts_at = cluster.clock.now() + timedelta(hours=1)
     vote = await assembly.add_meeting(
         cluster, *questions, is_remote=True, starts_at=starts_at, called_at=None
@@ -188,6 +189,6 @@ async def _add_absentee_vote(cluster: Cluster, size: Size, texts: Texts) -> None
         await assembly.add_ballot(cluster, vote, question, item=number, is_open=False)
     await cluster.act(Role.ORGANISER, SendNow(OPEN_VOTE))
     await cluster.settle()
-    for id_ in range(OPEN_VOTE, OPEN_VOTE + size.items):
+    for id_ in range(OPEN_VOTE, OPEN_VOTE + len(questions)):
         ballot = await assembly.load_ballot(cluster, id_)
         await as_organiser(cluster, partial(_cast_votes, ballot=ballot, texts=texts))

@@ -18,7 +18,7 @@ from tests.support.world import World, make_settings
 from tests.support.years import Texts
 
 ORGANISATIONS, ITEMS = 300, 10
-PRESSES_IN_1_5_0 = 1
+PRESSES_IN_1_5_0 = 1620
 """What this benchmark has measured on a copy of that release."""
 
 
