@@ -41,7 +41,10 @@ def list_commands(group: click.Group = cli.veche) -> Iterator[str]:
 async def run_commands(cluster: Cluster) -> AsyncIterator[tuple[str, Cost]]:
     """Yield the name and the cost of each command. The settings name no server to connect to."""
     settings = cluster.settings
-    exports = {f"export {name}": (f"{{folder}}/{name}",) for name in list_exports(settings)}
+    exports = {}
+    for name in list_exports(settings):
+        extension = "xlsx" if name in cluster.app.context.features.exports else "zip"
+        exports[f"export {name}"] = (f"{{folder}}/{name}.{extension}",)
     with TemporaryDirectory() as folder, patch.object(cli, "_cluster_settings", lambda: settings):
         for name, patterns in (COMMANDS | exports).items():
             arguments = [*name.split(), *(each.format(folder=folder) for each in patterns)]
