@@ -1,6 +1,6 @@
 """Reading a typed text takes steps in proportion to its length, whatever it consists of.
 
-A step is a call, or a character of the `text` that a function is given. What a pattern does within
+A step is a call, and the `text` that a function is given adds to it. What a pattern does within
 `re` is not seen here; see `tests/unit/lib/parsing/test_backtracking.py`.
 """
 
@@ -48,6 +48,8 @@ GROWTH = 8
 MAX_STEP_GROWTH = 3 * GROWTH
 """A quadratic parser takes 64 times the steps. A linear one may take a longer way with a text that
 is too long for an answer."""
+STEPS_PER_CHAR = 5
+"""With fewer, the many calls of a parser would hide that each of them rereads a short text."""
 
 Parser = Callable[[str], object]
 
@@ -71,7 +73,7 @@ class StepCounter:
             self.steps += 1
         elif event == "call":
             text = frame.f_locals.get("text")
-            self.steps += 1 + (len(text) if isinstance(text, str) else 0)
+            self.steps += 1 + (STEPS_PER_CHAR * len(text) if isinstance(text, str) else 0)
 
 
 def list_texts(length: int) -> list[str]:
