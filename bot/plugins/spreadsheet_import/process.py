@@ -19,10 +19,14 @@ from bot.plugins.spreadsheet_import.cells import RowParser, Spellings, list_choi
 from bot.plugins.spreadsheet_import.models import Layout, ParsedList
 from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
 from bot.plugins.spreadsheet_import.reading.sheets import (
+    OLE_MAGIC,
     UnreadableReason,
     UnreadableSpreadsheetError,
     read_sheets,
 )
+
+_XLS_RESERVE_BYTES = 12 * 1024**2
+"""Calamine reserves more for an XLS sheet than it uses. With this, a cell in Z65536 still fits."""
 
 log = structlog.get_logger("veche.spreadsheets")
 
@@ -37,6 +41,9 @@ async def parse_in_subprocess(
     """Parse a file or the parts of a paste. A bad file, a crash or a timeout sets `fault`."""
     # Done here, because the child process would have to parse all the locale files for it.
     spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))
+    heap_bytes = UPLOAD_HEAP_BYTES
+    if isinstance(source, bytes) and source.startswith(OLE_MAGIC):
+        heap_bytes += _XLS_RESERVE_BYTES
     try:
         output = await run_limited(
             _parse,
@@ -45,7 +52,7 @@ async def parse_in_subprocess(
             spellings,
             phone_region,
             own_columns,
-            heap_bytes=UPLOAD_HEAP_BYTES,
+            heap_bytes=heap_bytes,
         )
         return ParsedList.from_json(output)
     except LimitExceededError:

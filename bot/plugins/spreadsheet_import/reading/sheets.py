@@ -37,7 +37,7 @@ UNCALCULATED = "#FORMULA?"
 """Stands for a formula without a stored result. It has the form of a formula's error."""
 
 _ZIP_MAGIC = b"PK\x03\x04"
-_OLE_MAGIC = b"\xd0\xcf\x11\xe0"
+OLE_MAGIC = b"\xd0\xcf\x11\xe0"
 _ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")
 _CSV_CHARSETS = ("utf_16", "cp1251", "cp866", "cp1252", "mac_cyrillic")
 """What Excel and accounting programs write besides UTF-8."""
@@ -110,7 +110,7 @@ def read_sheets(content: bytes) -> dict[str, list[Row]]:
     Raises:
         UnreadableSpreadsheetError: If the file is corrupt, password-protected or too large.
     """
-    if content.startswith((_ZIP_MAGIC, _OLE_MAGIC)):
+    if content.startswith((_ZIP_MAGIC, OLE_MAGIC)):
         sheets = dict(_read_workbook(content))
     else:
         sheets = {"": _list_csv_rows(content)}
