@@ -6,15 +6,11 @@ A step is a call, and the `text` that a function is given adds to it. What a pat
 
 from __future__ import annotations
 
-import sys
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from collections.abc import Callable
+from contextlib import suppress
 from datetime import timedelta
 from functools import partial
 from itertools import product
-from random import Random
-from types import FrameType
 
 import pytest
 
@@ -22,69 +18,21 @@ from bot.framework.forms.checked_reading import read_checked
 from bot.framework.forms.engine import Form, InputKind, ParseContext, parse_answers
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
-from bot.runtime.inbound.router import Router
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.support.labels import ru
-from tests.support.plugins import ALL_FEATURES, INSTALLED
+from tests.support.long_runs import (
+    GROWTH,
+    MAX_STEP_GROWTH,
+    StepCounter,
+    check_messages_are_linear,
+    list_texts,
+)
+from tests.support.plugins import ALL_FEATURES
 from tests.support.steps.announcements import ANNA, set_up_audience
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER, STRANGER
 from tests.support.world import World
 
-SEED = 20270109
-PIECES = ("(", ")", "«", "»", '"', "1", "12.03.2027", "5 мая", ",", " ", "\n", "ООО Лад")
-RUNS = [
-    ("(", ")"),
-    ("«", "»"),
-    ('"', '" '),
-    ("1", "1 "),
-    ("5 мая, ", "12.03.2027 "),
-    (",", "а, "),
-    (" ", "\n"),
-    ("а\n", "до 5 мая\n"),
-]
-"""What the first half of a text repeats, and what the second does."""
-GROWTH = 8
-MAX_STEP_GROWTH = 3 * GROWTH
-"""A quadratic parser takes 64 times the steps. A linear one may take a longer way with a text that
-is too long for an answer."""
-STEPS_PER_CHAR = 5
-"""With fewer, the many calls of a parser would hide that each of them rereads a short text."""
-
 Parser = Callable[[str], object]
-
-
-@dataclass
-class StepCounter:
-    steps: int = 0
-
-    @contextmanager
-    def counting(self) -> Iterator[None]:
-        """Add the steps that this thread takes within the block."""
-        earlier = sys.getprofile()
-        sys.setprofile(self._count)
-        try:
-            yield
-        finally:
-            sys.setprofile(earlier)
-
-    def _count(self, frame: FrameType, event: str, _argument: object) -> None:
-        if event == "c_call":
-            self.steps += 1
-        elif event == "call":
-            text = frame.f_locals.get("text")
-            self.steps += 1 + (STEPS_PER_CHAR * len(text) if isinstance(text, str) else 0)
-
-
-def list_texts(length: int) -> list[str]:
-    """Return the runs and two mixtures of PIECES, each between two letters that stop trimming."""
-    random = Random(SEED)
-    mixtures = ["".join(random.choices(PIECES, k=6)) for _ in range(2)]
-    texts = []
-    for run in [*RUNS, *zip(mixtures, mixtures, strict=True)]:
-        halves = [piece * (length // 2 // len(piece)) for piece in run]
-        texts.append(f"а{''.join(halves)}я")
-    return texts
 
 
 def count_steps(parse: Parser, text: str) -> int:
@@ -166,22 +114,7 @@ async def test_each_reader_of_a_whole_message_is_linear(world: World) -> None:
 
 
 @pytest.mark.parametrize("person", [STRANGER, ANNA, ORGANISER])
-async def test_free_text_and_search_are_linear(
-    world: World, monkeypatch: pytest.MonkeyPatch, person: int
-) -> None:
+async def test_free_text_is_linear(world: World, person: int) -> None:
     await set_up_audience(world)
     await start_and_consent(world, STRANGER)
-    counter = StepCounter()
-    monkeypatch.setattr(Router, "route", counter.counting()(Router.route))
-
-    async def send(text: str) -> int:
-        world.clock.tick(minutes=1)
-        counter.steps = 0
-        await world.says(person, text)
-        if person == ANNA and "search" in INSTALLED:
-            await world.presses(person, ru("inbox-search"))
-        return counter.steps
-
-    for short, long in zip(list_texts(250), list_texts(GROWTH * 250), strict=True):
-        few = await send(short)
-        assert 0 < await send(long) <= MAX_STEP_GROWTH * few, short[:20]
+    await check_messages_are_linear(world, person)
