@@ -15,7 +15,7 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.framework.i18n import Language
 from bot.framework.permissions import Role
 from bot.lib.address import Address, telegram_address
-from bot.runtime.delivery.channel import DeliveryError
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from storage.database import Database
 
 MENU_TIMEOUT_SECONDS = 3.0
@@ -48,7 +48,7 @@ class CommandMenus:
     async def update(self, chat_id: int, roles: frozenset[Role], language: Language) -> None:
         """Give a chat the menu for these roles, unless it has it or they are not known.
 
-        A failure is logged, and the next reply tries again.
+        After a failure the next reply tries again, so only a refusal is logged as a warning.
         """
         if not roles or Role.STRANGER in roles:
             return
@@ -73,7 +73,8 @@ class CommandMenus:
                     )
                 )
             except DeliveryError as error:
-                log.warning("command menu not set", reason=error.failure.detail)
+                write = log.warning if error.failure.outcome in PERMANENT_OUTCOMES else log.info
+                write("command menu not set", reason=error.failure.detail)
                 return
             self.save_hash(address, new_hash)
         self._known_menus[chat_id] = (roles, language)
