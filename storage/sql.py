@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import fields, is_dataclass
 from datetime import UTC, date, datetime, timedelta
-from functools import cache
+from functools import cache, partial
 from typing import Any, Protocol, TypeVar
 
 from bot.lib.parsing.text_folding import pad_numbers
@@ -110,7 +110,7 @@ class Sql:
         row = self.one(name, **params)
         if row is None:
             return None
-        return _convert(convert, row)
+        return _to_function(convert)(row)
 
     def get(self, name: str, convert: RowConverter[T], refusal_key: str, /, **params: object) -> T:
         """Run the named query and return its first row converted.
@@ -121,7 +121,7 @@ class Sql:
         row = self.one(name, **params)
         if row is None:
             raise Refusal(refusal_key)
-        return _convert(convert, row)
+        return _to_function(convert)(row)
 
     def all(self, name: str, /, **params: object) -> list[Any]:
         """Run the named query and return all its rows."""
@@ -129,12 +129,12 @@ class Sql:
 
     def list_of(self, name: str, convert: RowConverter[T], /, **params: object) -> list[T]:
         """Run the named query and return all its rows converted."""
-        return [_convert(convert, row) for row in self._execute(name, params)]
+        return list(map(_to_function(convert), self._execute(name, params)))
 
     def list_by_name(self, name: str, convert: RowConverter[T], /, **params: object) -> list[T]:
         """Like `list_of`, sorted by the column "name" with numbers by value, unlike in SQL."""
         rows = sorted(self.all(name, **params), key=lambda row: pad_numbers(row["name"]))
-        return [_convert(convert, row) for row in rows]
+        return list(map(_to_function(convert), rows))
 
     def value(self, name: str, /, **params: object) -> Any:  # noqa: ANN401 - the type depends on the query
         """Run the named query and return the first column of its first row, or None."""
@@ -181,11 +181,11 @@ class Sql:
         self._connection.execute("RELEASE undoable")
 
 
-def _convert(convert: RowConverter[T], row: sqlite3.Row) -> T:
+def _to_function(convert: RowConverter[T]) -> Callable[[sqlite3.Row], T]:
     is_record_type = is_dataclass(convert)
     if is_record_type:
-        return from_row(convert, row)
-    return convert(row)
+        return partial(from_row, convert)
+    return convert
 
 
 class Repository:

@@ -68,8 +68,7 @@ class BallotFileError(ValueError):
 
 def digest(value: object) -> str:
     """Return the hex SHA-256 of JSON data, which may also contain aware datetimes."""
-    text = json.dumps(value, sort_keys=True, default=_format_time)
-    return sha256(text.encode()).hexdigest()
+    return sha256(_DIGEST_ENCODER.encode(value).encode()).hexdigest()
 
 
 def file_sha256(content: str) -> str:
@@ -121,6 +120,9 @@ def _format_time(at: datetime | None) -> str | None:
     if at is None:
         return None
     return at.astimezone(UTC).isoformat()
+
+
+_DIGEST_ENCODER = json.JSONEncoder(sort_keys=True, default=_format_time)
 
 
 def _describe_roll(box: BallotBox) -> list[dict[str, Any]]:

@@ -9,6 +9,7 @@ import pytest
 from bot.features.assembly.models import Meeting
 from bot.features.minutes import messages
 from bot.framework import i18n
+from tests.support.labels import ru
 from tests.support.samples.minutes import CHAIR, IDS, add_members, hold_meeting, vote_by_hands
 from tests.support.statements import count_statements
 from tests.support.steps.minutes import issue_minutes, open_minutes, review_minutes
@@ -41,8 +42,21 @@ async def test_an_issue_reads_the_votes_twice_and_words_them_once(
         await world.presses_keys(ORGANISER, "form-send-minutes_issue")
 
     assert counts["list_votes"] == 2 * ITEMS  # for the review's rehearsal, and for the issue
+    assert counts["list_ballot_journal_entries"] == ITEMS  # only the issue checks the ballots
     keys = [call.args[1] for call in formatting.call_args_list]
     assert keys.count("minutes-entered-vote") < len(IDS) * ITEMS * 2  # for a chat and an email
+
+
+async def test_a_vote_altered_after_the_review_stops_the_issue(
+    world: World, meeting: Meeting
+) -> None:
+    await review_minutes(world, meeting)
+    await world.execute("UPDATE votes SET salt = 'x' WHERE ballot_id = 2")
+
+    await world.presses_keys(ORGANISER, "form-send-minutes_issue")
+
+    assert world.alert(ORGANISER) == ru("ballot-differs-from-journal", number="2")
+    assert await world.rows("SELECT count(*) FROM minutes") == [(0,)]
 
 
 async def test_a_signature_draws_each_long_notice_once(world: World, meeting: Meeting) -> None:
