@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Sequence
+from functools import lru_cache
 from itertools import groupby
 from operator import attrgetter
 
@@ -15,6 +16,8 @@ from bot.lib.vocabulary.typography import WORDS_BEFORE_NO_BREAK_SPACE
 
 _QUOTATION_TAG = re.compile(r"</?blockquote[^>]*>")
 _SPACE_AROUND_QUOTATION = re.compile(r"(?<!\n)\n+(?=<blockquote)|(?<=</blockquote>)\n+")
+_LINE = re.compile(r"(?:[^<\n]+|<(a|code|pre)\b.*?</\1>|<[^>]*>|<)+", re.DOTALL | re.IGNORECASE)
+"""A line of HTML. A line break inside a link, code or a tag does not end it."""
 _NO_BREAK_PLACE = re.compile(
     r"(?P<verbatim><(?P<tag>a|code|pre)\b.*?</(?P=tag)>|<[^>]*>|[/@][^\s<]{0,200}+ )"
     rf"|(?<![^\s>(«“])(?:(?:{'|'.join(WORDS_BEFORE_NO_BREAK_SPACE)}) |\d+ (?=[^\W\d]))"
@@ -66,8 +69,12 @@ def add_no_break_spaces(html: str) -> str:
     Nor does a line begin with "·", a count or initials.
     Links and code stay as they are, so that they can be followed and copied.
     """
+    return _LINE.sub(lambda line: _bind_words(line[0]), html)
 
+
+@lru_cache(maxsize=512)  # the personal messages of a broadcast have most lines in common
+def _bind_words(line: str) -> str:
     def bind(match: re.Match[str]) -> str:
         return match["verbatim"] or match[0].replace(" ", "\N{NO-BREAK SPACE}")
 
-    return _NO_BREAK_PLACE.sub(bind, html)
+    return _NO_BREAK_PLACE.sub(bind, line)

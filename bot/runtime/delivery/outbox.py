@@ -414,9 +414,13 @@ class OutboxWorker(SleepingWorker):
             _LOG.warning("results not saved at shutdown, messages will be resent: %s", error)
 
 
-@lru_cache(maxsize=8)
+@lru_cache(maxsize=2 * MAX_IN_FLIGHT)
 def _load_body(body: str) -> RenderedScreen:
-    """Deserialise a body. It is cached because many messages of a broadcast have the same one."""
+    """Deserialise a body.
+
+    It is cached because many messages of a broadcast have the same one, and because each is read
+    twice: to send it, and to record its card.
+    """
     return RenderedScreen.from_json(body)
 
 
