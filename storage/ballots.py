@@ -318,6 +318,14 @@ class VoteRepository(Repository):
         to_pair = itemgetter("organisation_id", "name")
         return dict(self._sql.list_of("list_part_of_ballot_roll", to_pair, **params))
 
+    def list_absent_ids(self, meeting_id: int, ids: Collection[int]) -> dict[int, set[int]]:
+        """Return those of these voters that were not in the hall, by the id of each such ballot."""
+        params = {"meeting_id": meeting_id, "ids": json.dumps(list(ids))}
+        absent_ids: dict[int, set[int]] = {}
+        for ballot_id, organisation_id in self._sql.all("list_absent_voters", **params):
+            absent_ids.setdefault(ballot_id, set()).add(organisation_id)
+        return absent_ids
+
     def list_left_out_names(self, ballot_id: int) -> list[str]:
         return self._sql.list_by_name(
             "list_left_out_of_ballot", itemgetter("name"), ballot_id=ballot_id

@@ -133,6 +133,12 @@ ORDER BY name, organisation_id;
 SELECT organisation_id FROM ballot_rolls WHERE ballot_id = :ballot_id AND is_left_out = 0
 ORDER BY place, name, organisation_id LIMIT :count OFFSET :start;
 
+-- name: list_absent_voters
+-- List the ballots of a meeting in which an organisation in the JSON array :ids had a vote, and was not in the hall.
+SELECT r.ballot_id, r.organisation_id FROM ballots b JOIN ballot_rolls r ON r.ballot_id = b.id
+WHERE b.meeting_id = :meeting_id AND r.is_left_out = 0 AND r.is_present = 0
+    AND r.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
 -- name: list_left_out_of_ballot
 -- List the members that have no vote in a ballot, by name.
 SELECT name FROM ballot_rolls WHERE ballot_id = :ballot_id AND is_left_out = 1 ORDER BY name, organisation_id;

@@ -101,12 +101,12 @@ def list_missed(
 ) -> list[tuple[Ballot, set[int]]]:
     """Return the earlier ballots that can still be corrected, each with those that it lacks."""
     ids = [seat.organisation_id for seat in seats]
+    absent_ids = context.store.votes.list_absent_ids(meeting.id, ids)
     missed = []
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
-        if ballot.awaits_signature or (ballot.is_open and ballot.has_earlier_hall):
-            box = context.store.votes.load_part(ballot.id, ids, 0)
-            if away_ids := {entry.organisation_id for entry in box.voters if not entry.is_present}:
-                missed.append((ballot, away_ids))
+        may_be_corrected = ballot.awaits_signature or (ballot.is_open and ballot.has_earlier_hall)
+        if may_be_corrected and ballot.id in absent_ids:
+            missed.append((ballot, absent_ids[ballot.id]))
     return missed
 
 
