@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 import json
-import sqlite3
 from collections.abc import Callable, Collection
-from contextlib import closing
-from dataclasses import dataclass
 from datetime import datetime
 from functools import cache
 from typing import Any
@@ -14,9 +11,9 @@ from typing import Any
 from bot.features.people.models import KnownPerson, Person
 from bot.features.people.organisations.contact_line import PersonalDetail
 from storage.files import FileRepository
-from storage.migrate import create_schema, list_migrations
 from storage.people.import_erasure import ImportErasure
 from storage.sql import Repository, from_row
+from storage.table_schemas import describe_tables
 
 DELETE = None
 _SET_ENDED_AT = "ended_at = COALESCE(ended_at, :now)"
@@ -62,39 +59,6 @@ _TITLE_QUERIES = {
     "meeting": "SELECT title FROM meetings WHERE id = t.meeting_id",
     "ballot": "SELECT question FROM ballots WHERE id = t.ballot_id",
 }
-
-
-@dataclass(frozen=True)
-class TableSchema:
-    columns: list[str]
-    text_columns: list[str]
-    key_columns: list[str]
-    foreign_keys: dict[str, str]
-    """The table to which a column refers, by column."""
-
-    def list_references_to(self, table: str) -> list[str]:
-        return [column for column, target in self.foreign_keys.items() if target == table]
-
-
-@cache
-def describe_tables() -> dict[str, TableSchema]:
-    """Return the schema, which is the same in both engines, by table."""
-    described = {}
-    with closing(sqlite3.connect(":memory:", isolation_level=None)) as schema:
-        latest_version = list_migrations()[-1][0]
-        create_schema(schema, latest_version)
-        tables = schema.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
-        schema.row_factory = sqlite3.Row
-        for (table,) in tables:
-            columns = schema.execute(f"PRAGMA table_info({table})").fetchall()
-            foreign_keys = schema.execute(f"PRAGMA foreign_key_list({table})")
-            described[table] = TableSchema(
-                [column["name"] for column in columns],
-                [column["name"] for column in columns if column["type"] == "TEXT"],
-                [column["name"] for column in columns if column["pk"]],
-                {key["from"]: key["table"] for key in foreign_keys},
-            )
-    return described
 
 
 @cache

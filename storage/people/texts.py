@@ -14,8 +14,8 @@ from typing import Any
 
 from bot.features.people.privacy.models import Finding, StoredText, TextPlace
 from bot.framework.records.models import Subject
-from storage.people.privacy import describe_tables
 from storage.sql import Repository
+from storage.table_schemas import describe_tables
 
 
 @dataclass(frozen=True)

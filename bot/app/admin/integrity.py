@@ -12,7 +12,6 @@ from bot.app.composition import App
 from bot.config.errors import FatalError
 from bot.lib.threads import run_in_thread
 from bot.runtime.workers.base import SleepingWorker
-from storage.people.privacy import describe_tables
 from storage.sql import EPOCH
 
 CHECK_INTERVAL = timedelta(days=1)
@@ -53,8 +52,6 @@ class IntegrityWorker(SleepingWorker):
         is_full_check_due = abs(now - self._checked_at) >= interval or self._is_unusable
         try:
             if not is_full_check_due:
-                # Fill its cache, or the first erasure would replay the migrations as the writer.
-                await run_in_thread(describe_tables)
                 if not app.settings.uses_postgres:
                     await run_in_thread(select_engine, app.settings)  # refuses a damaged file
                 return

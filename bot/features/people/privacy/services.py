@@ -90,7 +90,7 @@ def _load_traces(context: Context, records: Sequence[Person]) -> Traces:
     return Traces(
         details=details,
         own_fingerprints=own_fingerprints | store.fingerprints.list_former(ids, "contact"),
-        listed_keys=list_contact_keys([detail for _organisation_id, detail in others]),
+        others=[detail for _organisation_id, detail in others],
         colleagues=[detail for listed_for, detail in others if listed_for in organisation_ids],
         organisation_ids=organisation_ids,
         fingerprint=fingerprint,
@@ -135,7 +135,9 @@ def _erase_from_texts(context: Context, traces: Traces) -> None:
         if text != stored.text:
             store.texts.replace(stored.place, text)
             changed.add(stored.subject)
-        left.append(replace(stored, text=text or ""))
+            left.append(replace(stored, text=text or ""))
+        else:
+            left.append(stored)
     for subject in changed:
         context.redraw_cards(subject)
     store.texts.add_findings(traces.list_findings(left))

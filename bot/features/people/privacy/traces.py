@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property
 
 from bot.features.people.organisations.contact_line import PersonalDetail, is_in_line
 from bot.features.people.privacy.models import Finding, StoredText
@@ -29,8 +29,8 @@ class Traces:
     """The person's names, addresses and telephones, with those in the history of their cards."""
     own_fingerprints: set[str]
     """Those of the keys of these contacts, and of the contacts that their cards have lost."""
-    listed_keys: set[str]
-    """The keys of the contacts of all other listed people and organisers."""
+    others: Sequence[PersonalDetail]
+    """The details of all other listed people and organisers."""
     colleagues: Sequence[PersonalDetail]
     """The details of the other people who are listed for `organisation_ids`."""
     organisation_ids: set[int]
@@ -40,9 +40,14 @@ class Traces:
     """
     fingerprint: Callable[[str], str]
 
+    @cached_property
+    def listed_keys(self) -> set[str]:
+        """The keys of the contacts of `others`. Parsing all their telephones takes long."""
+        return list_contact_keys(self.others)
+
     def is_own_key(self, key: str) -> bool:
         """Return whether a contact is the person's, and no other listed person's."""
-        return key not in self.listed_keys and self.fingerprint(key) in self.own_fingerprints
+        return self.fingerprint(key) in self.own_fingerprints and key not in self.listed_keys
 
     def remove_from(self, text: str) -> str:
         return remove_contacts(text, self.is_own_key)

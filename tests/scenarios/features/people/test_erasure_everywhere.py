@@ -22,8 +22,9 @@ from bot.framework.records.callbacks import ShowHistory
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.lib.address import email_address, telegram_address
-from storage.people.privacy import AUTHORED_TABLES, describe_tables
+from storage.people.privacy import AUTHORED_TABLES
 from storage.people.texts import SOURCES
+from storage.table_schemas import describe_tables
 from tests.support.labels import ru
 from tests.support.plugins import ALL_FEATURES, collect
 from tests.support.records.clients import ChatClient, Client, PageClient
