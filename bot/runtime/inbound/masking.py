@@ -6,7 +6,7 @@ import re
 from collections.abc import Callable
 from dataclasses import replace
 from functools import cache, partial
-from html import escape
+from html import escape, unescape
 from typing import TypeVar
 
 from bot.features.assembly.counting.tracking_codes import mask_tracking_codes
@@ -94,7 +94,11 @@ class CodeMask:
         masked = self.text(plain)
         if masked != plain:
             return escape(masked, quote=False)
-        return self.text(html)  # the address of a link may still hold a token
+        # The address of a link may still hold a token. Escapes make a text up to five times longer.
+        with_tags = unescape(html)
+        if self.text(with_tags) == with_tags:
+            return html
+        return self.text(html)
 
     def _quote(self, quote: RepliedTo | None) -> RepliedTo | None:
         if quote is None:

@@ -12,7 +12,8 @@ _ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 _LOOKALIKES = str.maketrans("OIL–—‑", "011---") | CYRILLIC_CODE_LOOKALIKES
 """What people type by mistake for a code's digits, letters and hyphens."""
 _CODE_CHARS = 12
-_GROUP = "([0-9A-HJKMNP-TV-Z]{4})"
+_GROUP = f"([{_ALPHABET}]{{4}})"
+_RUN_OF_CODE_CHARS = re.compile(f"[{_ALPHABET}]{{{_CODE_CHARS},}}")
 _WHOLE_CODE = re.compile(_GROUP * 3)
 _CODE_IN_TEXT = re.compile(rf"\b{_GROUP}-{_GROUP}-{_GROUP}\b")
 
@@ -50,10 +51,14 @@ def mask_tracking_codes(text: str, load_codes: Callable[[], Container[str]]) -> 
     `load_codes` returns them without dashes, and is called only if the text could hold one.
     """
     folded = text.translate({ord(char): _fold_character(char) for char in set(text)})
-    if not _WHOLE_CODE.search(folded):
+    runs = list(_RUN_OF_CODE_CHARS.finditer(folded))
+    if not runs:
         return text
     codes = load_codes()
-    starts = [start for start in range(len(folded)) if folded[start : start + _CODE_CHARS] in codes]
+    starts = []
+    for run in runs:
+        places = range(run.start(), run.end() - _CODE_CHARS + 1)
+        starts += [start for start in places if folded[start : start + _CODE_CHARS] in codes]
     if not starts:
         return text
     positions = [index for index, char in enumerate(text) if char.isalnum()]
