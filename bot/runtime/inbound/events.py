@@ -62,6 +62,8 @@ class Paste:
     html: str
     draft: Draft | None
     """The open form as it was before the first part."""
+    is_cut: bool = False
+    """Whether it has grown too long, so that the latest parts are missing."""
 
 
 @dataclass(frozen=True)

@@ -23,6 +23,7 @@ from bot.lib.refusal import Refusal
 from bot.runtime.inbound.events import (
     EmailReceived,
     FileMessage,
+    InboundEvent,
     IncomingUpdate,
     Paste,
     RepliedTo,
@@ -142,7 +143,7 @@ def _join_to_paste(event: TextMessage, previous: TextMessage, paste: Paste) -> T
         draft=paste.draft,
     )
     if len(paste.text) > MAX_PASTE_CHARS:
-        joined = paste
+        joined = replace(paste, is_cut=True)
     return replace(event, paste=joined, replied_to=event.replied_to or previous.replied_to)
 
 
@@ -162,6 +163,14 @@ class FirstPartTracker:
             return first_part_at
         self._first_parts[address] = (incoming.album, now)
         return None
+
+
+def check_is_whole(event: InboundEvent) -> None:
+    """Raise Refusal for the text that `rewind` has given, if it lacks the end of its paste."""
+    if not (isinstance(event, TextMessage) and event.paste):
+        return
+    if event.paste.is_cut and event.text == event.paste.text:
+        raise Refusal("text-too-long", limit=MAX_PASTE_CHARS)
 
 
 def rewind(

@@ -258,7 +258,9 @@ class Router:
         answer = _with_author_of_forward(request, event, form)
         try:
             with form_input.tracking_answer(request, answer, form, draft), request.savepoint():
-                return form_input.apply_form_input(request, answer, form, draft)
+                next_screen = form_input.apply_form_input(request, answer, form, draft)
+                free_messages.check_is_whole(event)  # last, since a question may have a lower limit
+                return next_screen
         except Refusal as refusal:
             return _refuse_form_input(request, event, message, draft, refusal)
 
