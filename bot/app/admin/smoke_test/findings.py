@@ -9,13 +9,13 @@ from dataclasses import dataclass
 HIDDEN = "<hidden>"
 _IDENTIFIER = re.compile(
     r"""
-    \w+://[^\s,;)]+                            # a link
-    | [\w.+-]*@[\w.-]+                         # an email address or a username
-    | (?:[\w-]+\.)+(?!txt\b)[^\W\d][\w-]+      # a host, but not the name of the test's file
-    | \d+(?:\.\d+){3}                          # an IPv4 address
-    | (?:[0-9a-f]{0,4}:){2,}[0-9a-f]{1,4}      # an IPv6 address
-    | [\w-]{40,}                               # the id of a file
-    | -?\d{5,}                                 # the id of a user, a chat or the bot
+    \w{1,64}://[^\s,;)]+                                # a link
+    | [\w.+-]{0,255}+@[\w.-]+                           # an email address or a username
+    | (?:[\w-]{1,255}+\.){1,99}(?!txt\b)[^\W\d][\w-]+   # a host, but not the test's file
+    | \d+(?:\.\d+){3}                                   # an IPv4 address
+    | (?:[0-9a-f]{0,4}:){2,8}[0-9a-f]{1,4}              # an IPv6 address
+    | [\w-]{40,}                                        # the id of a file
+    | -?\d{5,}                                          # the id of a user, a chat or the bot
     """,
     re.VERBOSE,
 )

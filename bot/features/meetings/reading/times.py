@@ -462,7 +462,8 @@ def _read_reply_date(
     """Fill in "please confirm by Friday". Offer another deadline, or ask if it is unclear."""
     days = [each for each in list_coming(sentences, now) if each.has_day]
     limits = [each for each in days if each.is_limit]
-    replies = [each for each in limits if says(words.REPLY, each.sentence.text)]
+    about_replies = {each for each in sentences if each.dates and says(words.REPLY, each.text)}
+    replies = [each for each in limits if each.sentence in about_replies]
     replies = [each for each in replies if is_only_about_answers(each.clause)] or replies
     others = [each for each in limits if not _is_after(each, starts, now)]
     others += [each for each in days if is_only_about_answers(each.clause)]

@@ -9,7 +9,7 @@ from os.path import commonprefix
 
 from bot.lib.charts.text import ELLIPSIS, REGULAR, keep_drawable
 
-_QUOTED = re.compile(r'[«"“](.{7,})[»"”]')
+_QUOTED = re.compile(r'^[^«"“]*[«"“](.{7,})[»"”]')
 """The part in quotation marks, if it is long enough to be recognised without the legal form."""
 _MAX_SHARED_CHARS = 6
 """How much of what similar names share may stand right before their difference."""

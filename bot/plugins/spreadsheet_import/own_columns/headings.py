@@ -116,9 +116,9 @@ def parse_heading(title: str, own_units: Sequence[str] = ()) -> ColumnHeading:
 def _tidy(text: str) -> str:
     """Remove the commas and brackets that a year has left empty."""
     text = re.sub(r"([(\[])[ ,]+", r"\1", text)
-    text = re.sub(r"[ ,]+([)\]])", r"\1", text)
+    text = re.sub(r"(?<![ ,])[ ,]+([)\]])", r"\1", text)
     text = re.sub(r"\(\)|\[\]", "", text)
-    text = re.sub(r"[ ,]*,", ",", text)
+    text = re.sub(r"(?<![ ,])[ ,]*,", ",", text)
     return " ".join(text.split()).strip(_LOOSE_PUNCTUATION)
 
 

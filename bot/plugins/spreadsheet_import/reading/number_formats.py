@@ -10,7 +10,7 @@ from bot.plugins.figures.columns.quantities import MAX_DIGITS
 
 _MAX_FORMAT_CHARS = 255
 """Excel's limit."""
-_LITERAL = r'"[^"]*"|[\\_*].|\[[^\]<>=]*\]'
+_LITERAL = r'"[^"]*"|[\\_*].|\[[^\[\]<>=]*\]'
 _AFFIX = rf'(?>(?:{_LITERAL}|(?!General)[^"\\\[0#?;@])*)'
 _FORMAT = re.compile(
     rf"(?P<prefix>{_AFFIX})"
@@ -19,7 +19,7 @@ _FORMAT = re.compile(
     re.IGNORECASE,
 )
 """The section for positive numbers, if it is one number with perhaps some text on either side."""
-_MARKUP = re.compile(r'"([^"]*)"|\\(.)|[_*].|\[\$([^\]-]*)[^\]]*\]|\[[^\]]*\]')
+_MARKUP = re.compile(r'"([^"]*)"|\\(.)|[_*].|\[\$([^\[\]-]*+)[^\[\]]*\]|\[[^\[\]]*\]')
 """The groups have what is shown: a quoted text, an escaped character or a currency."""
 
 

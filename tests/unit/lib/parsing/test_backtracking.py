@@ -10,7 +10,8 @@ from bot.features.meetings import forms as meeting_forms
 from bot.features.meetings.action_items import parser as action_items
 from bot.framework import phones
 from bot.lib import redaction
-from bot.lib.parsing import person_names, phone_and_email, requisites
+from bot.lib.parsing import choices, person_names, phone_and_email, requisites
+from bot.lib.parsing.sentences import Sentence
 
 
 @pytest.mark.parametrize(
@@ -31,3 +32,9 @@ def test_a_search_through_a_million_equal_characters_ends(
     pattern: re.Pattern[str], character: str
 ) -> None:
     assert pattern.search(character * 1_000_000) is None
+
+
+@pytest.mark.parametrize("piece", [" - а", ": а", " как, а", " как"])
+def test_a_search_for_options_in_a_long_line_ends(piece: str) -> None:
+    line = Sentence(f"а{piece * 20_000}!а?")
+    assert choices._take_options_in_line([line]) == ([], False)
