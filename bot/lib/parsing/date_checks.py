@@ -10,7 +10,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import cast
 from zoneinfo import ZoneInfo
 
@@ -97,7 +97,7 @@ class MessageDates:
             tokens = tokenise(line)
             if self.hour_doubt and "time" in tokens:
                 return self.hour_doubt
-            for each in list_dates(split_choice_of_dates([line])):
+            for each in list_dates(split_choice_of_dates([line])) if self.lone_months else ():
                 for day in list_possible_days(each.tokens, now) if each.has_day else ():
                     if typed := self._find_day_out_of_lone_months(day, now):
                         return typed.sentence.typed
@@ -162,6 +162,8 @@ class MessageDates:
 
         The zone is added only to a line that has nothing but dates.
         """
+        if not (self.zone or self._lenders):
+            return line
         sentences = split_choice_of_dates([line])
         dates = list_dates(sentences)
         if dates and not any(each.month for each in dates):
@@ -231,6 +233,7 @@ def _may_lend_month(each: DateWords) -> bool:
     return not (each.is_denied or is_only_about_answers(each.clause))
 
 
+@lru_cache(maxsize=2)  # a draft's texts are read again after each choice
 def survey_dates(text: str) -> MessageDates:
     """Find the dates of a message and the zone that it names, beside an hour or by itself."""
     lines = [line for line in split_lines(text) if not is_quoted(line)]
