@@ -180,10 +180,16 @@ class CardRepository(Repository):
         self, person_id: int | None, organisation_id: int | None, now: datetime
     ) -> None:
         """Ask for the cards to be redrawn whose buttons rest on these people's rights."""
+        self.mark_stale_for_many_rights([(person_id, organisation_id)], now)
+
+    def mark_stale_for_many_rights(
+        self, changes: Collection[tuple[int | None, int | None]], now: datetime
+    ) -> None:
+        """Mark the cards for all these pairs of a person and an organisation, in one pass."""
         self._sql.change(
             "mark_cards_stale_for_rights",
-            person_id=person_id,
-            organisation_id=organisation_id,
+            person_ids=json.dumps([person_id for person_id, _ in changes]),
+            organisation_ids=json.dumps([organisation_id for _, organisation_id in changes]),
             now=now,
         )
 

@@ -132,8 +132,8 @@ class Context:
     """Whether no person caused this, so that its messages may wait for a working morning."""
     rehearsed: list[Notification] | None = field(default=None, kw_only=True)
     """While a review rehearses its form, the list that takes messages in place of the outbox."""
-    defers_member_hooks: bool = field(default=False, kw_only=True)
-    """Whether the caller changes many members, and calls `members_have_changed` once afterwards."""
+    member_changes: list[tuple[int | None, int | None]] | None = field(default=None, kw_only=True)
+    """Within `changing_many_members`, the ids of each changed person and organisation so far."""
 
     @property
     def actor_ref(self) -> str:

@@ -86,17 +86,18 @@ WHERE subject_type = :subject_type AND subject_id = :subject_id AND has_marks = 
     AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: mark_cards_stale_for_rights!
--- Ask for the cards of a person and of an organisation's people to be redrawn, and those that list people, count it or file its messages.
+-- Ask for the cards of these people and of these organisations' people to be redrawn, and those that list people, count them or file their messages.
 -- So are those that may offer to sign minutes, since minutes print people's positions and powers of attorney.
 UPDATE cards SET due_at = :now, version = version + 1
 WHERE has_marks = 0 AND (
-    person_id = :person_id
-    OR person_id IN (SELECT person_id FROM listings WHERE organisation_id = :organisation_id)
+    person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:person_ids))
+    OR person_id IN (SELECT person_id FROM listings WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids)))
     OR (subject_type IN ('', 'ballot', 'meeting') AND is_live = 1)
     OR subject_type = 'listing'
-    OR (subject_type = 'organisation' AND subject_id = :organisation_id)
+    OR (subject_type = 'organisation' AND subject_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids)))
     OR (subject_type = 'inbox_item' AND subject_id IN (
-        SELECT i.id FROM listings l JOIN inbox_items i ON i.person_id = l.person_id WHERE l.organisation_id = :organisation_id
+        SELECT i.id FROM listings l JOIN inbox_items i ON i.person_id = l.person_id
+        WHERE l.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:organisation_ids))
     ))
     OR (subject_type = 'minutes' AND EXISTS (
         SELECT 1 FROM latest_minutes n

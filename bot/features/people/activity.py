@@ -6,6 +6,7 @@ from collections.abc import Collection
 
 from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
+from bot.features.people.members import rights_have_changed
 from bot.features.people.models import Act, Activity, Listing
 from bot.framework.dates import clock_time, local_day, weekday_and_day
 from bot.framework.permissions import Permission
@@ -99,7 +100,7 @@ def record(
     if value and act is not Act.ORGANISATION_RENAMED:  # the journal holds no names
         details["value"] = value
     context.audit(act.replace("_", " "), **details)
-    context.store.cards.mark_stale_for_rights(person_id, organisation_id, context.now)
+    rights_have_changed(context, person_id, organisation_id)
 
 
 def record_for_body(

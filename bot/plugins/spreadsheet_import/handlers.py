@@ -210,10 +210,10 @@ def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen
 
     The preview offers the plan with and without its new columns, and the fingerprint says which.
     """
-    plan = services.make_plan(request, _load(request, import_id))
-    if plan.fingerprint != fingerprint:
-        plan = plan.without_new_columns()
-    if plan.fingerprint != fingerprint or plan.unanswered_statuses:
+    whole = services.make_plan(request, _load(request, import_id))
+    candidates = (whole, whole.without_new_columns())
+    plan = next((each for each in candidates if each.fingerprint == fingerprint), None)
+    if plan is None or plan.unanswered_statuses:
         raise Refusal("import-changed")
     task_count = services.apply_plan(request, plan)
     services.delete_list(request)

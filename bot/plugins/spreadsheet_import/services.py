@@ -10,7 +10,7 @@ from functools import partial
 from bot.features.people.listings import passing
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import is_same_name
-from bot.features.people.members import members_have_changed
+from bot.features.people.members import changing_many_members, members_have_changed
 from bot.features.people.models import Listing
 from bot.features.people.organisations import services as organisations
 from bot.features.people.sheet_columns import PERSON_COLUMNS
@@ -237,7 +237,8 @@ def apply_plan(request: Request, plan: Plan) -> int:
 
     Only somebody who loses an address is told.
     """
-    real_ids = _save_cards(replace(request, defers_member_hooks=True), plan)
+    with changing_many_members(request) as bulk_request:
+        real_ids = _save_cards(bulk_request, plan)
     if plan.new or plan.completed:
         members_have_changed(request)
     request.audit("participants imported", new=len(plan.new), completed=len(plan.completed))

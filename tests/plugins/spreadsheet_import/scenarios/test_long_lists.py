@@ -7,6 +7,7 @@ from unittest.mock import Mock
 import pytest
 
 from bot.plugins.spreadsheet_import import rules, services
+from storage.cards import CardRepository
 from tests.plugins.spreadsheet_import.steps import paste_list
 from tests.support.labels import has_text, ru
 from tests.support.steps.people import register_organisers
@@ -30,6 +31,18 @@ async def test_long_paste_is_read_by_the_worker_and_planned_once(
 
     assert await world.rows("SELECT count(*) FROM organisations") == [(len(LINES),)]
     assert plan_import.call_count == 2  # one for each preview
+
+
+async def test_import_searches_the_cards_once(world: World, monkeypatch: pytest.MonkeyPatch):
+    await register_organisers(world)
+    await paste_list(world, "\n".join(LINES[:3]))
+    monkeypatch.setattr(CardRepository, "mark_stale_for_many_rights", mark := Mock())
+
+    await world.presses(ORGANISER, ru("import-confirm"))
+
+    [call] = mark.call_args_list
+    changes, _now = call.args
+    assert changes == await world.rows("SELECT NULL, id FROM organisations ORDER BY id")
 
 
 async def test_table_with_run_on_statuses_asks_for_a_file(world: World):
