@@ -7,8 +7,9 @@ a list can fill.
 An import goes through these steps:
 
 1. `handlers` stores the file or the text as an `Import` (`models`). A short text is parsed at
-   once. A long one or a file is parsed later, in a child process (`uploads`, `process`), where
-   `reading` opens the file. Parts of a paste that arrive meanwhile are then parsed together.
+   once. A long one or a file is parsed later, in a child process (`uploads`, `process`,
+   `child`), where `reading` opens the file. Parts of a paste that arrive meanwhile are then parsed
+   together.
 2. `parser` turns it into entries. It uses `pasted` to split a text into cells, `headers` to find
    what each column means, and `repairs` and `cells` to read the values. A bad cell gives a note.
    `other_columns` picks out the columns that are none of the built-in ones.

@@ -59,6 +59,8 @@ class NoteKind(StrEnum):
     """A second column of people, such as the directors beside the contact persons."""
     OTHER_COLUMN = "other-column"
     """A column in another unit or without a year, about which staff gave no answer."""
+    FAR_COLUMNS = "far-columns"
+    """What stands too far to the right to be read."""
 
     POSSIBLE_DUPLICATE = "possible-duplicate"
     """Only in a task: nobody said whether the row is the organisation that it resembles."""

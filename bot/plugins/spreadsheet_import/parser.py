@@ -47,6 +47,7 @@ from bot.plugins.spreadsheet_import.own_columns.headings import ColumnFinder
 from bot.plugins.spreadsheet_import.own_columns.stated_units import add_stated_units
 from bot.plugins.spreadsheet_import.reading.sheets import (
     ExcludedCell,
+    FirstColumns,
     FirstRows,
     Row,
     UnreadableReason,
@@ -137,6 +138,7 @@ def parse_sheets(
         left_out=[
             *_note_other_sheets(sheets, sheet, parser),
             *_note_other_people(others, keys, body),
+            *_note_far_columns(rows),
         ],
         other_columns=others,
         hidden_rows=[number for number, cells in skipped if _is_hidden(cells, keys)],
@@ -240,6 +242,12 @@ def _note_other_sheets(
         ]
         if names and (parsed.header_row or any(map(looks_like_organisation, names))):
             yield Note(NoteKind.OTHER_SHEET, values={"cell": title, "short_name": names[-1]})
+
+
+def _note_far_columns(rows: Sequence[Row]) -> Iterator[Note]:
+    far_cells = (cell for _number, cells in rows for cell in cells[MAX_COLUMNS:])
+    if isinstance(rows, FirstColumns) or any(map(str.strip, far_cells)):
+        yield Note(NoteKind.FAR_COLUMNS)
 
 
 def _note_other_people(

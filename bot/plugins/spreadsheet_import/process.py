@@ -15,18 +15,13 @@ from bot.lib.limited_process import (
     run_limited,
 )
 from bot.plugins.figures.columns.models import RegisterColumn
-from bot.plugins.spreadsheet_import.cells import RowParser, Spellings, list_choice_spellings
+from bot.plugins.spreadsheet_import.cells import list_choice_spellings
+from bot.plugins.spreadsheet_import.child import parse_to_json
 from bot.plugins.spreadsheet_import.models import Layout, ParsedList
-from bot.plugins.spreadsheet_import.parser import parse_pasted, parse_sheets
-from bot.plugins.spreadsheet_import.reading.sheets import (
-    OLE_MAGIC,
-    UnreadableReason,
-    UnreadableSpreadsheetError,
-    read_sheets,
-)
+from bot.plugins.spreadsheet_import.reading.sheets import OLE_MAGIC, UnreadableReason
 
 _XLS_RESERVE_BYTES = 12 * 1024**2
-"""Calamine reserves more for an XLS sheet than it uses. With this, a cell in Z65536 still fits."""
+"""An XLS sheet is not trimmed to its filled rows. With this, a cell in Z65536 still fits."""
 
 log = structlog.get_logger("veche.spreadsheets")
 
@@ -42,11 +37,13 @@ async def parse_in_subprocess(
     # Done here, because the child process would have to parse all the locale files for it.
     spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))
     heap_bytes = UPLOAD_HEAP_BYTES
+    fault_at_limit = UnreadableReason.TOO_LARGE
     if isinstance(source, bytes) and source.startswith(OLE_MAGIC):
         heap_bytes += _XLS_RESERVE_BYTES
+        fault_at_limit = UnreadableReason.SPREAD_OUT
     try:
         output = await run_limited(
-            _parse,
+            parse_to_json,
             source,
             layout,
             spellings,
@@ -56,23 +53,7 @@ async def parse_in_subprocess(
         )
         return ParsedList.from_json(output)
     except LimitExceededError:
-        return ParsedList(fault=UnreadableReason.TOO_LARGE)
+        return ParsedList(fault=fault_at_limit)
     except ProcessFailedError as error:
         log.warning("spreadsheet parser failed", reason=str(error))
         return ParsedList(fault=UnreadableReason.BROKEN)
-
-
-def _parse(
-    source: bytes | Sequence[str],
-    layout: Layout,
-    spellings: Spellings,
-    phone_region: str | None,
-    own_columns: Sequence[RegisterColumn],
-) -> str:
-    parser = RowParser(spellings, phone_region)
-    if not isinstance(source, bytes):
-        return parse_pasted(source, layout, parser, own_columns).to_json()
-    try:
-        return parse_sheets(read_sheets(source), layout, parser, own_columns=own_columns).to_json()
-    except UnreadableSpreadsheetError as error:
-        return ParsedList(fault=error.reason).to_json()

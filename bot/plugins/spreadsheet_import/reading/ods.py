@@ -114,9 +114,10 @@ class _SheetReader:
         self._next_row += int(row.attrib.pop(_ROWS_REPEATED, 1))
         if self.sheet.is_oversized:
             return
-        cells = _trim_cells(row)
-        filled_columns = {column for column, cell in cells.items() if _is_filled(cell)}
-        if not filled_columns:
+        cells = _trim_cells(row, self.sheet)
+        visible_first = sorted(cells, key=self.sheet.styles.hidden_columns.__contains__)
+        filled_column = next((each for each in visible_first if _is_filled(cells[each])), None)
+        if filled_column is None:
             return
         start, _, rest = etree.tostring(row, encoding="utf-8").partition(b">")
         xml = start.partition(b" ")[0] + b">" + rest  # without 2 KB of namespaces
@@ -127,12 +128,12 @@ class _SheetReader:
                 name = cell.get(_STYLE_NAME, self._column_style_names.get(column))
                 style = self._styles.get(name, PLAIN)
                 _read_style(cell, (number, column), style, self.sheet.styles)
-            self.sheet.add_row(number, xml, filled_columns)
+            self.sheet.add_row(number, xml, filled_column)
             if self.sheet.is_oversized:
                 break
 
 
-def _trim_cells(row: Element) -> dict[int, Element]:
+def _trim_cells(row: Element, sheet: TrimmedSheet) -> dict[int, Element]:
     """Cut a row at the last column that is read, and return its cells with a value or a formula."""
     cells = {}
     first = 0
@@ -140,10 +141,11 @@ def _trim_cells(row: Element) -> dict[int, Element]:
         repeats = int(cell.get(_COLUMNS_REPEATED, 1))
         columns = range(first, min(first + repeats, MAX_READ_COLUMNS))
         first += repeats
+        if len(columns) < repeats:
+            sheet.has_far_cells |= _is_filled(cell)
+            cell.set(_COLUMNS_REPEATED, str(len(columns)))
         if not columns:
             row.remove(cell)
-        elif len(columns) < repeats:
-            cell.set(_COLUMNS_REPEATED, str(len(columns)))
         if cell.get(_VALUE_TYPE) or cell.get(_FORMULA):
             cells.update(dict.fromkeys(columns, cell))
     return cells

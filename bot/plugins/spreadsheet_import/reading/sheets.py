@@ -39,6 +39,12 @@ UNCALCULATED = "#FORMULA?"
 _ZIP_MAGIC = b"PK\x03\x04"
 OLE_MAGIC = b"\xd0\xcf\x11\xe0"
 _ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")
+_XLS_DIMENSIONS = re.compile(rb"(?s)\0\x02\x0e\0..\0\0..[\0\x01]\0.\0.[\0\x01]\0\0")
+"""A sheet's used range. Source: MS-XLS, section 2.4.90.
+
+Calamine reserves memory for all of it, although it includes cells that are only formatted.
+"""
+_EMPTY_XLS_DIMENSIONS = b"\0\x02\x0e\0" + bytes(14)
 _CSV_CHARSETS = ("utf_16", "cp1251", "cp866", "cp1252", "mac_cyrillic")
 """What Excel and accounting programs write besides UTF-8."""
 _SEPARATORS = ";\t,|"
@@ -57,6 +63,10 @@ _Grid = dict[int, dict[int, str]]
 
 class FirstRows(list[Row]):
     """The beginning of a sheet that has more than MAX_ROWS."""
+
+
+class FirstColumns(list[Row]):
+    """The rows of a sheet that has more to the right of column IV."""
 
 
 class NumberCell(str):
@@ -91,6 +101,8 @@ class UnreadableReason(StrEnum):
     BROKEN = "broken"
     PROTECTED = "protected"
     TOO_LARGE = "too_large"
+    SPREAD_OUT = "spread_out"
+    """An XLS file needs too much memory, for which one far cell is enough."""
 
 
 class UnreadableSpreadsheetError(Exception):
@@ -138,7 +150,9 @@ def _read_workbook(content: bytes) -> Iterator[tuple[str, list[Row]]]:
 
 
 def _trim(content: bytes) -> tuple[io.BytesIO, dict[str, TrimmedSheet]]:
-    """Return a trimmed XLSX or ODS file with its sheets; another or a damaged one as it is."""
+    """Return a trimmed XLSX or ODS file with its sheets; an XLS or a damaged one without them."""
+    if content.startswith(OLE_MAGIC):
+        return io.BytesIO(_XLS_DIMENSIONS.sub(_EMPTY_XLS_DIMENSIONS, content)), {}
     try:
         with ZipFile(io.BytesIO(content)) as archive:
             is_ods = CONTENT_PART in archive.namelist()
@@ -169,6 +183,8 @@ def _read_sheet(cells: calamine.CalamineSheet, trimmed: TrimmedSheet | None) -> 
     grid = _to_grid(numbered_rows, cells.start[1], styles)
     if (trimmed and trimmed.is_oversized) or (not trimmed and len(grid) > MAX_ROWS):
         return FirstRows(_list_shown_rows(dict(islice(grid.items(), GLANCED_ROWS)), styles))
+    if trimmed and trimmed.has_far_cells:
+        return FirstColumns(_list_shown_rows(grid, styles))
     return _list_shown_rows(grid, styles)
 
 
@@ -323,7 +339,8 @@ def _split_lines(text: str) -> Iterator[str]:
 def _split_rows(text: str, separator: str, lines: Iterable[str]) -> Iterator[list[str]]:
     """Yield the rows of `lines`, which are those of `text`, perhaps with other quotes."""
     # If every line is a whole row, an unpaired quote must not join it to the next one.
-    counts = {line.count(separator) for line in _split_lines(text) if line.strip()}
+    first_lines = islice(filter(str.strip, _split_lines(text)), 2 * MAX_ROWS)
+    counts = {line.count(separator) for line in first_lines}
     if len(counts) == 1 and 0 not in counts:
         for line in lines:
             yield from csv.reader([line], delimiter=separator)

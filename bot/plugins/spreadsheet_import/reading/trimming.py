@@ -40,15 +40,18 @@ class TrimmedSheet:
     """Where each of them is in the original, counted from 0."""
     shown_count: int = 0
     """How many rows have something in a column that is not hidden."""
+    has_far_cells: bool = False
+    """Whether something stands to the right of the columns that are read."""
 
     @property
     def is_oversized(self) -> bool:
         return self.shown_count > MAX_ROWS
 
-    def add_row(self, number: int, xml: bytes, filled_columns: set[int]) -> None:
+    def add_row(self, number: int, xml: bytes, filled_column: int) -> None:
+        """`filled_column` is a hidden one only if the row has nothing in the others."""
         self.rows.append(xml)
         self.row_numbers.append(number)
-        if filled_columns - self.styles.hidden_columns:
+        if filled_column not in self.styles.hidden_columns:
             self.shown_count += 1
         if self.is_oversized:
             del self.rows[GLANCED_ROWS:]

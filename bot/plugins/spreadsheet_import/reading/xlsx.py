@@ -110,6 +110,7 @@ class _SheetReader:
             if len(cell) and column < MAX_READ_COLUMNS:
                 cells[column] = cell
             else:
+                self._sheet.has_far_cells |= len(cell) > 0 and self._is_filled(cell)
                 row.remove(cell)
         hidden_columns = self._sheet.styles.hidden_columns
         visible_first = sorted(cells, key=hidden_columns.__contains__)
@@ -124,7 +125,7 @@ class _SheetReader:
         for column, cell in cells.items():
             self._read_style(cell, (number, column))
             cell.set("r", _to_letters(column) + new_number)
-        self._sheet.add_row(number, etree.tostring(row, encoding="utf-8"), {filled_column})
+        self._sheet.add_row(number, etree.tostring(row, encoding="utf-8"), filled_column)
 
     def _is_filled(self, cell: Element) -> bool:
         """Return whether a cell has a value. A formula's error is read as none."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from io import BytesIO
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -12,6 +13,8 @@ from bot.plugins.spreadsheet_import.models import Layout
 from bot.plugins.spreadsheet_import.process import parse_in_subprocess
 
 HEADER = ("Название", "ИНН")
+XLS_FILE = Path(__file__).with_name("space_in_last_cell.xls")
+"""A header, two organisations, and a space in IV65536."""
 
 
 def make_workbook(*rows: tuple[Any, ...], distant_cell: tuple[int, int]) -> bytes:
@@ -39,3 +42,16 @@ async def test_sheet_over_the_memory_limit_is_reported_as_too_large(
     rows = [(f"{number} {'я' * 32_000}",) for number in range(100)]
     listing = await parse_in_subprocess(make_workbook(HEADER, *rows, distant_cell=(0, 3)), Layout())
     assert listing.fault == "too_large"
+
+
+async def test_xls_file_with_a_far_cell_is_not_said_to_have_too_many_rows() -> None:
+    listing = await parse_in_subprocess(XLS_FILE.read_bytes(), Layout())
+    assert listing.fault == "spread_out"
+
+
+async def test_xls_file_is_read_if_its_far_cell_is_only_formatted() -> None:
+    text_cell = bytes.fromhex("fd00 0a00 ffff ff00")  # the record's type, length, row and column
+    blank_cell = bytes.fromhex("0102 0a00 ffff ff00")
+    content = XLS_FILE.read_bytes().replace(text_cell, blank_cell)
+    listing = await parse_in_subprocess(content, Layout())
+    assert len(listing.entries) == 2

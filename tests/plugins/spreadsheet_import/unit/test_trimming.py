@@ -5,10 +5,15 @@ from __future__ import annotations
 from io import BytesIO
 from unittest.mock import Mock
 from zipfile import ZipFile
+from zoneinfo import ZoneInfo
 
 import pytest
 from xlsxwriter import Workbook
 
+from bot.framework.i18n import Translator
+from bot.plugins.spreadsheet_import.cells import RowParser, list_choice_spellings
+from bot.plugins.spreadsheet_import.models import Layout, Note, NoteKind
+from bot.plugins.spreadsheet_import.parser import parse_sheets
 from bot.plugins.spreadsheet_import.reading import sheets, trimming
 from bot.plugins.spreadsheet_import.reading.sheets import (
     FirstRows,
@@ -17,6 +22,7 @@ from bot.plugins.spreadsheet_import.reading.sheets import (
     read_sheets,
 )
 
+SPELLINGS = list_choice_spellings(Translator(ZoneInfo("UTC")))
 LAST_ROW = 1_048_575
 NAMESPACES = " ".join(
     f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
@@ -74,6 +80,16 @@ def make(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch):
 @pytest.mark.parametrize("stray", [(25, " "), (16_383, "x")])
 def test_stray_cell_changes_nothing(make, stray: tuple[int, str]):
     assert read_sheets(make(fill(3) | {LAST_ROW: stray})) == read_sheets(make(fill(3)))
+
+
+@pytest.mark.parametrize(
+    ("cell", "is_told"),
+    [((199, "x"), False), ((200, "x"), True), ((300, "x"), True), ((300, " "), False)],
+)
+def test_preview_says_that_far_columns_are_left_out(make, cell: tuple[int, str], is_told: bool):
+    rows = read_sheets(make({0: (0, "Название"), 1: (0, "ООО «Лад»"), 2: cell}))
+    parsed = parse_sheets(rows, Layout(), RowParser(SPELLINGS, "RU"))
+    assert (Note(NoteKind.FAR_COLUMNS) in parsed.left_out) is is_told
 
 
 def test_far_row_keeps_its_number(make):
