@@ -238,7 +238,7 @@ def find_methods_of_the_product() -> set[str]:
         if is_about_telegram and not path.is_relative_to(ROOT / "bot" / "sandbox"):
             nodes = ast.walk(ast.parse(source))
             names |= {node.attr for node in nodes if isinstance(node, ast.Attribute)}
-            names.update(re.findall(r'do_api_request\(\s*"(\w+)"', source))
+            names.update(re.findall(r'do_api_request[(,]\s*"(\w+)"', source))
     folded = {name.replace("_", "").lower() for name in names if hasattr(Bot, name)}
     return {ALL_METHOD_NAMES[name] for name in folded & ALL_METHOD_NAMES.keys()}
 
