@@ -7,8 +7,8 @@ import os
 FAIL_POINTS = {
     "before-commit": "an update is received but not handled",
     "committed-not-answered": "an update is committed but the reply is not sent",
-    "due-before-commit": "jobs have run but are not committed",
-    "due-committed": "jobs are committed but the outbox has not run",
+    "due-before-commit": "a job has run but is not committed",
+    "due-committed": "a job is committed but the outbox has not run",
     "attempt-recorded": "the outbox has recorded an attempt and has not yet sent the message",
     "sent-not-recorded": "a message is sent and the outbox has not yet recorded it",
 }

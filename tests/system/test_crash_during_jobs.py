@@ -74,9 +74,8 @@ async def test_kill_around_the_commit_loses_and_repeats_nothing(
 ) -> None:
     process = deployment.start(FAIL_POINT=point)
     assert await wait_for_exit(process) == KILLED_EXIT_CODE
-    assert count_journal_entries(deployment, "ballot counted") == [
-        2 if point == "due-committed" else 0
-    ]
+    finished = deployment.rows(f"SELECT 1 FROM jobs WHERE finished_at >= {NOON}")
+    assert len(finished) == (1 if point == "due-committed" else 0)
     deployment.start()
     await wait_until(lambda: are_all_notices_settled(deployment, TWO_VOTERS))
     assert_jobs_ran_once(deployment)

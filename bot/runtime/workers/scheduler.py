@@ -17,7 +17,6 @@ from storage.database import Database, DatabaseUnavailableError
 from storage.jobs import Job
 from storage.store import Store
 
-JOB_BATCH_SIZE = 100
 RETRY_DELAY = timedelta(seconds=30)
 MAX_ATTEMPTS = 3
 MAX_RETRY_DELAY = timedelta(minutes=10)
@@ -65,30 +64,30 @@ class Scheduler(SleepingWorker):
         return await self._database.read(lambda store: store.jobs.find_next_run_time())
 
     async def run_due_jobs(self) -> None:
-        """Run jobs until none is due, committing after each batch.
+        """Run jobs until none is due. Each has its own transaction, so a press waits for only one.
 
         A job that raises is rolled back and retried after RETRY_DELAY. After MAX_ATTEMPTS it is
         marked as failed. So is a job that keeps crashing or hanging the process. Staff can then
         give it one more attempt at a time. A closing job is never given up.
         """
-        while await self._database.transaction(self._run_batch):
+        while await self._database.transaction(self._run_first_due):
             self._failpoints.reach("due-committed")
 
-    def _run_batch(self, store: Store) -> int:
-        """Run some of the due jobs, and return how many there were."""
+    def _run_first_due(self, store: Store) -> bool:
+        """Run the job that is due first, and return whether there was one."""
         now = self._now()
-        jobs = store.jobs.list_due(now, limit=JOB_BATCH_SIZE)
+        jobs = store.jobs.list_due(now, limit=1)
         if not jobs:
-            return 0
+            return False
+        [job] = jobs
         restored_at = store.held_messages.find_pending_restore_time()
-        for job in jobs:
-            if restored_at is not None and job.due_at <= restored_at:
-                with store.held_messages.hold_new_messages():
-                    self._run_job(store, job, now)
-            else:
+        if restored_at is not None and job.due_at <= restored_at:
+            with store.held_messages.hold_new_messages():
                 self._run_job(store, job, now)
+        else:
+            self._run_job(store, job, now)
         self._failpoints.reach("due-before-commit")
-        return len(jobs)
+        return True
 
     def _type_of(self, job: Job) -> JobType:
         """Return UNKNOWN_JOB if the job or its record belongs to a plug-in that is not loaded."""
