@@ -182,11 +182,11 @@ def take_code(request: Request, message: FreeMessage) -> Screen | None:
     A wrong number always costs an attempt, or sentences would be a way to guess. But it may be an
     amount or a date, so the message goes its usual way unless it was plainly meant as the code.
     """
-    text = _ADDRESS.sub("", strip_html(message.content.html))  # an address may have eight digits
-    if message.forwarded_from or not rules.find_code(text):
-        return None
     requester = services.requester_of(request)
-    if not request.store.accounts.list_codes(requester, request.now):
+    if message.forwarded_from or not request.store.accounts.list_codes(requester, request.now):
+        return None
+    text = _ADDRESS.sub("", strip_html(message.content.html))  # an address may have eight digits
+    if not rules.find_code(text):
         return None
     answers_question = _is_at_code_question(request) and _is_short_number(text)
     if rules.is_bare_code(text) or message.is_from_field or answers_question:
