@@ -22,13 +22,18 @@ class Checkpoint:
     database_copy: Path
     files: dict[Path, bytes]
     time: datetime
+    message_ids: list[int]
+    """Those of the chats' messages that were not deleted."""
 
     @classmethod
     async def save(cls, world: World) -> Self:
         assert await world.app.database.truncate_wal()
         path = world.settings.database_path
         copy = shutil.copyfile(path, path.with_name("checkpoint"))
-        return cls(world, copy, _read_stored_files(world.settings.data_dir), world.clock.now())
+        messages = world.telegram.data.messages
+        message_ids = [id_ for id_, message in messages.items() if not message.deleted]
+        files = _read_stored_files(world.settings.data_dir)
+        return cls(world, copy, files, world.clock.now(), message_ids)
 
     async def restore(self) -> None:
         world, folder = self.world, self.world.settings.data_dir
@@ -42,6 +47,8 @@ class Checkpoint:
         await database.read(world.app.context.cluster.load)
         lost = {name: each for name, each in self.files.items() if not (folder / name).exists()}
         _write_stored_files(folder, lost)
+        for message_id in self.message_ids:  # the restored cards expect to find them
+            world.telegram.data.messages[message_id].deleted = False
         # The guard against a second tap has a clock that must not go back.
         world.telegram.seconds_looked += (world.clock.now() - self.time).total_seconds() + 60
         world.clock.current_time = self.time
