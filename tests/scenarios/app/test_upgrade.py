@@ -447,9 +447,15 @@ async def test_demo_is_served_and_verifies_on_either_engine(release: Path, tmp_p
 
 
 def select_present_columns(connection: RawConnection, table: str) -> str:
-    """Return a query for a table's rows that leaves out any column that is added later."""
+    """Return a query for a table's rows that leaves out any column that is added later.
+
+    It also leaves out the keys of the road map's news, which an upgrade converts.
+    """
     columns = connection.execute(f"SELECT name FROM pragma_table_info('{table}')").fetchall()
     names = ", ".join(f'"{name}"' for (name,) in columns)
+    if table == "outbox":
+        news = "'roadmap news', 'milestones soon', 'staff roadmap news'"
+        names = names.replace('"key"', f'CASE WHEN kind NOT IN ({news}) THEN "key" END')
     return f"SELECT {names} FROM {table}"
 
 
