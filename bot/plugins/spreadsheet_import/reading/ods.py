@@ -15,7 +15,7 @@ from bot.plugins.spreadsheet_import.reading.trimming import (
     Element,
     TrimmedBook,
     TrimmedSheet,
-    parse_part,
+    load_part,
     stream_elements,
 )
 
@@ -43,7 +43,7 @@ _CHUNK_BYTES = 1024**2
 def trim_ods(archive: ZipFile) -> TrimmedBook:
     book = TrimmedBook()
     stylesheets = etree.Element("styles")
-    stylesheets.append(parse_part(archive, "styles.xml"))
+    stylesheets.append(load_part(archive, "styles.xml"))
     sheet_count = _count_sheets(archive)
     styles: dict[str, CellStyle] = {}
     pieces = []

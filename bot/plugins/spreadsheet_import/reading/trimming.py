@@ -65,7 +65,7 @@ class TrimmedBook:
     """The pieces of XML that replace parts of the file, by the part's name."""
 
 
-def parse_part(archive: ZipFile, name: str) -> Element:
+def load_part(archive: ZipFile, name: str) -> Element:
     """Return a small part of the file. A missing one is empty."""
     if name not in archive.namelist():
         return etree.Element("missing")

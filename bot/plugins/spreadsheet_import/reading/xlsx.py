@@ -17,7 +17,7 @@ from bot.plugins.spreadsheet_import.reading.trimming import (
     Element,
     TrimmedBook,
     TrimmedSheet,
-    parse_part,
+    load_part,
     stream_elements,
 )
 
@@ -60,14 +60,14 @@ def _is_blank(text: Element) -> bool:
 
 
 def trim_xlsx(archive: ZipFile) -> TrimmedBook:
-    styles = _list_styles(parse_part(archive, "xl/styles.xml"))
+    styles = _list_styles(load_part(archive, "xl/styles.xml"))
     strings = _SharedStrings(archive)
     paths = {}
-    for relationship in parse_part(archive, "xl/_rels/workbook.xml.rels").iter("{*}Relationship"):
+    for relationship in load_part(archive, "xl/_rels/workbook.xml.rels").iter("{*}Relationship"):
         target = relationship.get("Target").removeprefix("/xl/")
         paths[relationship.get("Id")] = f"xl/{target}"
     book = TrimmedBook()
-    for entry in parse_part(archive, "xl/workbook.xml").iter("{*}sheet"):
+    for entry in load_part(archive, "xl/workbook.xml").iter("{*}sheet"):
         path = paths[entry.get(_RELATIONSHIP_ID)]
         with archive.open(path) as stream:
             sheet = _SheetReader(styles, strings).read(stream)
