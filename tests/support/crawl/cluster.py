@@ -307,15 +307,18 @@ def _render_once() -> Iterator[None]:
 @contextmanager
 def _convert_rows_once() -> Iterator[None]:
     """Make a record of equal rows only once: a crawl reads the same few again and again."""
-    convert_afresh = sql._convert
-    convert_once = lru_cache(maxsize=20_000)(convert_afresh)
+    to_function = sql._to_function
 
-    def convert(converter: sql.RowConverter[object], row: sqlite3.Row) -> object:
+    @lru_cache(maxsize=20_000)
+    def convert_once(converter: sql.RowConverter[object], row: sqlite3.Row) -> object:
+        return to_function(converter)(row)
+
+    def to_caching_function(converter: sql.RowConverter[object]) -> sql.RowConverter[object]:
         if ismethod(converter):  # a repository's method may run further queries
-            return convert_afresh(converter, row)
-        return convert_once(converter, row)
+            return converter
+        return partial(convert_once, converter)
 
-    with patch.object(sql, "_convert", convert):
+    with patch.object(sql, "_to_function", to_caching_function):
         yield
 
 
