@@ -220,5 +220,5 @@ WHERE r.ended_at IS NULL AND p.signed_in_at IS NOT NULL AND o.status <> 'former'
 -- List the present listings of all organisations except former participants, by person. A :person_id of 0 is anybody.
 -- Full scan: it reads every present listing.
 SELECT * FROM current_listings
-WHERE organisation_id IN (SELECT id FROM organisations WHERE status <> 'former') AND :person_id IN (0, person_id)
+WHERE organisation_id IN (SELECT id FROM organisations WHERE status <> 'former') AND CAST(:person_id AS BIGINT) IN (0, person_id)
 ORDER BY person_id, id;

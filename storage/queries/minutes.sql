@@ -159,7 +159,7 @@ INSERT INTO minutes_files (meeting_id, edition, language, file) VALUES (:meeting
 SELECT l.person_id, o.id, l.role FROM organisations o
 CROSS JOIN listings l
 WHERE l.organisation_id = COALESCE(o.merged_into_id, o.id) AND l.ended_at IS NULL
-    AND :person_id IN (0, l.person_id)
+    AND CAST(:person_id AS BIGINT) IN (0, l.person_id)
     AND (
         o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
         OR EXISTS (
