@@ -81,7 +81,10 @@ class Incident:
     summary: str = ""
     """The first sentence of the latest description, for the message that it is over."""
     effect: str = ""
-    """The code of the latest of its problems that members could notice; "" if there was none."""
+    """The code of a problem that members could notice, or "". It stays once the incident is due.
+
+    Otherwise messages that are still late after an outage would name it in the notice of its end.
+    """
     is_due: bool = False
     """Whether it has lasted ALERT_AFTER."""
     told_at: datetime | None = None
@@ -159,10 +162,9 @@ class ProblemAlerts(Worker):
         self._open_until[code] = max(
             self._open_until.get(code, 0), _deadline_in(OVER_AFTER_SECONDS)
         )
-        for problem in problems:
-            if problem.code in status.NOTICED_BY_MEMBERS:
-                incident.effect = problem.code
-                break
+        effects = [each.code for each in problems if each.code in status.NOTICED_BY_MEMBERS]
+        if effects and not (incident.effect and incident.is_due):
+            incident.effect = effects[0]
         if now - incident.since >= ALERT_AFTER:
             incident.is_due = True
         if not incident.is_due:

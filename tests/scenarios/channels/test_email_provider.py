@@ -15,7 +15,9 @@ from pydantic import SecretStr
 
 from bot.app.server.alerts import ProblemAlerts
 from bot.app.server.health import list_problems
+from bot.framework.problems import Problem
 from bot.framework.request import Context
+from bot.framework.screen import Text
 from bot.lib.address import email_address, telegram_address
 from bot.lib.pace import parse_pace
 from bot.runtime.workers.monitor import find_current_problems
@@ -116,6 +118,21 @@ async def test_an_organiser_with_only_email_sees_an_outage_and_gets_no_stale_not
     await pass_time(world, 3, minutes=3)
     assert outage not in await browser.opens("/")
     assert readers_of(world, outage) == []
+
+
+async def test_the_end_of_an_outage_names_it_although_messages_were_late_for_longer(
+    world: EmailWorld, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.app.server.alerts.OVER_AFTER_SECONDS", 0)
+    late = Problem(Text.of("problem-messages-late", minutes=10))
+    problems = [Problem(Text.of("problem-telegram-down", detail="timed out")), late]
+    alerts = ProblemAlerts(world.settings, lambda: problems, lambda: world.app, now=world.clock.now)
+    for remaining in (problems.copy(), problems.copy(), [late], []):
+        problems[:] = remaining
+        await alerts.check()
+        await pass_time(world, 1, minutes=10)
+    [over] = world.find_messages(ORGANISER, "status-over")
+    assert "Нет связи с Telegram" in over["text"]
 
 
 async def test_a_busy_server_gets_few_connections_and_then_the_code_first(
