@@ -236,7 +236,7 @@ def name_to_greet(name: str) -> str:
         case [first, middle, _] if _PATRONYMIC.fullmatch(middle):
             return f"{first} {middle}"
         case [first, last] if not _PATRONYMIC.fullmatch(last):
-            given_names = [word for word in (first, last) if _is_given_name(word)]
+            given_names = [word for word in (first, last) if is_given_name(word)]
             if len(given_names) == 1:
                 return given_names[0]
     return name
@@ -245,10 +245,10 @@ def name_to_greet(name: str) -> str:
 def is_given_name_with_surname(name: str) -> bool:
     """Return whether a name has several words, of which one is a common given name."""
     words = name.split()
-    return len(words) > 1 and any(map(_is_given_name, words))
+    return len(words) > 1 and any(map(is_given_name, words))
 
 
-def _is_given_name(word: str) -> bool:
+def is_given_name(word: str) -> bool:
     return re.fullmatch(COMMON_GIVEN_NAMES, fold_case(word)) is not None
 
 
@@ -258,7 +258,7 @@ def list_surnames(name: str) -> list[str]:
     That is «орлова» for «Анна Орлова» and for «Орлова А. И.», but both words of «Нино Беридзе».
     """
     words = fold_words(name_for_list(name))
-    return [word for word in words if len(word) > 1 and not _is_given_name(word)]
+    return [word for word in words if len(word) > 1 and not is_given_name(word)]
 
 
 def contains_name(text: str, names: Iterable[str]) -> bool:

@@ -9,6 +9,7 @@ import re
 from dataclasses import dataclass
 from typing import Literal
 
+from bot.lib.parsing.person_names import is_given_name
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.vocabulary import people as vocabulary
 
@@ -34,9 +35,9 @@ def find_polite_name(full_name: str) -> PoliteName | None:
         if third.endswith(vocabulary.DAUGHTER_ENDINGS):  # the second word may be her surname
             return None
         return _polite_name(first, second)
-    if _is_given_name(first):  # two given names, and a surname that looks like a patronymic
+    if is_given_name(first):  # two given names, and a surname that looks like a patronymic
         return None
-    is_surname_first = _is_given_name(second) or first.endswith(vocabulary.SURNAME_ENDINGS)
+    is_surname_first = is_given_name(second) or first.endswith(vocabulary.SURNAME_ENDINGS)
     if is_surname_first or third.endswith(vocabulary.DAUGHTER_ENDINGS):
         return _polite_name(second, third)
     return None
@@ -62,7 +63,3 @@ def _find_gender(given_name: str, patronymic: str) -> Literal["female", "male"] 
 def _is_name_word(word: str) -> bool:
     is_job_title = re.fullmatch(vocabulary.JOB_TITLES, fold_case(word))
     return bool(re.fullmatch(vocabulary.RUSSIAN_NAME_WORD, word)) and not is_job_title
-
-
-def _is_given_name(word: str) -> bool:
-    return bool(re.fullmatch(vocabulary.COMMON_GIVEN_NAMES, fold_case(word)))

@@ -10,23 +10,40 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.lib.parsing import shapes
+from bot.lib.parsing.legal_forms import is_abbreviation
 from bot.lib.parsing.name_ends import AFTER_WHOLE_NAME, ASIDE, OUTSIDE_QUOTES
 from bot.lib.parsing.organisation_lines import is_surely_person
-from bot.lib.parsing.person_names import JOB_TITLE
+from bot.lib.parsing.person_names import JOB_TITLE, is_given_name
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
-from bot.lib.vocabulary.organisations import BRANCH, NAMED_AFTER, STREET
+from bot.lib.vocabulary.organisations import BRANCH, NAMED_AFTER, ORGANISATION_WORDS, STREET
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, excerpt
 from bot.plugins.spreadsheet_import.models import Entry, NoteKind
 from bot.plugins.spreadsheet_import.pasted import MISTYPED_CONTACT
 from bot.plugins.spreadsheet_import.repairs import is_placeholder
-from bot.plugins.spreadsheet_import.vocabulary import YES_OR_NO
+from bot.plugins.spreadsheet_import.vocabulary import (
+    ADJECTIVE_ENDING,
+    ENGLISH_STATE,
+    OTHER_ADJECTIVE_ENDINGS,
+    WORDS_BEFORE_STATE,
+    YES_OR_NO,
+)
 
 _LOWER = rf"(?=[a-z{CYRILLIC_LOWER}]+\b(?!\.))"
+_CAPITAL = f"[A-Z{CYRILLIC_UPPER}]"
+_LAST_BRACKET = rf" \((?={_CAPITAL}[a-z{CYRILLIC_LOWER}][^()«»]*\)$)"
+_STATE = rf" (?=(?:{WORDS_BEFORE_STATE}) {_LOWER})"
 _BEFORE_REMARK = re.compile(
-    rf"(?: [—–-] |: |(?: \(|{AFTER_WHOLE_NAME} |\b[A-Z{CYRILLIC_UPPER}]\w*, ){_LOWER})"
-    rf"(?!{BRANCH}|{NAMED_AFTER}){OUTSIDE_QUOTES}"
+    rf"(?: [—–-] |: |{_LAST_BRACKET}|{_STATE}"
+    rf"|(?: \(|{AFTER_WHOLE_NAME} |\b{_CAPITAL}\w*, ){_LOWER})"
+    rf"(?!(?i:{BRANCH})|{NAMED_AFTER}){OUTSIDE_QUOTES}"
 )
-"""What ends the name in "Acme (frozen)", but not in "Acme (Leeds)" or «Институт химии, физики»."""
+"""What ends the name in "Acme (Frozen)", but not in "Acme (UK)" or «Институт химии, физики»."""
+_UNQUOTED_NAME = re.compile(
+    rf"(\w+) (?!(?i:{ORGANISATION_WORDS}) ){_CAPITAL}[\w-]*"
+    rf"(?<!{ADJECTIVE_ENDING}|{OTHER_ADJECTIVE_ENDINGS}) (?!{BRANCH}|{NAMED_AFTER}){_LOWER}(.+)"
+)
+"""Matches «ООО Бета ждёт решения», but not «ООО Сибирские приборы» or «ООО Центр оптики»."""
+_ENGLISH_STATE = re.compile(ENGLISH_STATE, re.IGNORECASE)
 _STREET = re.compile(rf"\b(?:{STREET})\b", re.IGNORECASE)
 _WORD = re.compile(r"[^\W\d_]{3}")
 _YES_OR_NO = re.compile(YES_OR_NO, re.IGNORECASE)
@@ -44,15 +61,25 @@ def with_remark(entry: Entry, unread_cells: Iterable[str]) -> Entry:
 def _list_doubtful_values(entry: Entry) -> list[str]:
     name = entry.values.get("full_name") or entry.values.get("short_name", "")
     texts = [text.rstrip(")") for text in _BEFORE_REMARK.split(name, maxsplit=1)[1:]]
+    unquoted = _UNQUOTED_NAME.fullmatch(name)
+    if not texts and unquoted and is_abbreviation(unquoted[1]):
+        texts.append(unquoted[2])
     person = entry.values.get("name", "")
     position = entry.values.get("position", "")
     has_title = JOB_TITLE.search(position) if person else JOB_TITLE.match(position)
     if not has_title or "(" in position:
         texts.append(position)
-    has_details = entry.values.keys() & {"position", "phone", "email"}
-    if not (has_details or "." in person or is_surely_person(person)):
+    if not (position or _is_plainly_person(person, entry)):
         texts.append(person)
     return texts
+
+
+def _is_plainly_person(name: str, entry: Entry) -> bool:
+    """Return False for "Under Review" and «Резерв», which have a name's capitals too."""
+    if "." in name or is_surely_person(name) or is_given_name(name):
+        return True
+    has_contact = bool(entry.values.keys() & {"phone", "email"})
+    return has_contact and " " in name and not _ENGLISH_STATE.search(name)
 
 
 def _may_be_status(text: str) -> bool:

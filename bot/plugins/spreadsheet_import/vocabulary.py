@@ -59,6 +59,8 @@ STATUS_WORDS = (
     r"|(?:членство )?приостановлен\w*|ликвидирован\w*|дата (?:исключения|выхода|выбытия)"
     # Paused; "candidate" alone, unlike the degree «кандидат наук».
     r"|на паузе|on hold|(?:кандидаты?|candidates?|applicants?)(?! ?[\w.-]+\w)"
+    # Reserve, waiting list.
+    r"|(?:резерв|лист ожидания|waiting list)$"
     r"|observers?|non-?voting|no vote|with(?:out)? a vote|(?:associate|honorary|former) members?"
     r"|resigned|expelled|suspended|withdrawn|lapsed|inactive|dissolved|(?:former|left)$"
 )
@@ -67,6 +69,14 @@ MEMBER_WORDS = "(?:участник|член)(?: кластера)?|participant|
 """A pattern for the words that are a status only if they stand alone: "participant", "member"."""
 ADJECTIVE_ENDING = "[ыио]й"
 """A pattern for the last two letters of a masculine adjective."""
+OTHER_ADJECTIVE_ENDINGS = "[ая]я|[оеыи]е"
+"""The same for a feminine, neuter or plural one."""
+WORDS_BEFORE_STATE = "в|на|не|без|под|пока"
+"""In, on, not, without, under, "for now": they begin «в резерве» and «на рассмотрении»."""
+ENGLISH_STATE = r"^(?:under|in|on|not?|to|for|\w{4,}ing) |\w{5}ed\b| pending$"
+"""A pattern for a preposition or a participle, which tells "Under Review" from a person."""
+QUALIFIED_MEMBERS = r"\w (?:участники|члены|партн[её]ры|members|partners)\b"
+"""A pattern for members of some kind, such as «потенциальные участники» (prospective ones)."""
 
 VOTING_SYNONYMS = (
     *("да", "голосует", "голосующий", "участник", "участник кластера", "член", "член кластера"),

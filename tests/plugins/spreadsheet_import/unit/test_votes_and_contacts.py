@@ -204,12 +204,44 @@ def test_a_first_name_of_two_headings_is_no_header() -> None:
         "Beta Ltd - Under Review",
         "АО Юг — Заморожено",
         "Beta Ltd, Bob Ray, b@beta.com, awaiting approval",
+        "Beta Ltd, Under Review, x@y.com",
+        "Beta Ltd, Pending, x@y.com",
+        f"{YUG}, Заморожено, {PHONE}",
+        "Beta Ltd (Frozen), Bob Ray, b@beta.com",
+        f"{YUG} (Ждём документы)",
+        "ООО Бета в резерве",
+        "ООО Бета ждёт решения",
+        "ООО Сибирские приборы на рассмотрении",
+        f"Исключен: {YUG}",
+        f"Ожидают решения:\n{YUG}",
+        f"Потенциальные участники\n{YUG}",
+        "Still thinking:\nBeta Ltd",
+        f"Резерв\n{YUG}",
     ],
 )
 def test_no_remark_gives_a_vote_unasked(line: str) -> None:
     plan = to_plan(paste(f"{LAD}\n{line}"))
     assert voters(plan) == [LAD]
     assert len(plan.unanswered_statuses) == 1
+
+
+@pytest.mark.parametrize(
+    ("text", "asked"),
+    [
+        (f"Производители:\n{LAD}\nВузы:\n{YUG}", []),
+        (f"Список участников:\n{LAD}\nВузы:\n{YUG}", []),
+        (f"Думают:\n{LAD}\nУчастники:\n{YUG}", ["Думают"]),
+        (f"Название\tФИО\n{LAD}\tЛи Ян\nЖдут решения:\t\n{YUG}\tКим Олег", ["Ждут решения"]),
+    ],
+)
+def test_only_an_unknown_subheading_is_asked_about(text: str, asked: list[str]) -> None:
+    assert [each.words for each in to_plan(paste(text)).unanswered_statuses] == asked
+
+
+def test_a_status_before_a_name_is_taken_out_of_it() -> None:
+    plan = to_plan(paste(f"Участник {LAD}\nНаблюдатель — {YUG}"))
+    assert [each.organisation.name for each in plan.new] == [LAD, YUG]
+    assert voters(plan) == [LAD]
 
 
 def test_a_remark_in_a_table_without_a_header_is_asked_about() -> None:
@@ -227,6 +259,14 @@ def test_a_remark_in_a_table_without_a_header_is_asked_about() -> None:
         "ФГБУ «НИИТО» им. Я. Л. Цивьяна",
         "Институт химии, биологии и физики",
         "ООО Тайный участник",
+        "ООО Сибирские приборы",
+        "ООО Центр новых технологий",
+        "Торговое представительство в Сибири",
+        "Новосибирский государственный университет (НГУ)",
+        f"{YUG}, Нино Беридзе, {PHONE}",
+        f"{YUG}, Екатерина, {PHONE}",
+        "Beta Ltd, Chidi Okafor, c.okafor@beta.com",
+        f"Добавьте, пожалуйста:\n{YUG}",
     ],
 )
 def test_names_people_and_addresses_are_no_remarks(line: str) -> None:
