@@ -59,6 +59,7 @@ class CodeMask:
         self._context = context
         self._keeps_invitations = keeps_invitations
         self._load_codes = cache(context.store.votes.list_secret_codes)
+        self._is_secret = cache(partial(is_secret_token, context))
         self._revoke_codes = revoke_codes
         self._revoked: list[str] = []
         self.text = cache(self._mask_text)  # a message's text and its HTML are mostly the same
@@ -81,8 +82,10 @@ class CodeMask:
         return mask_tracking_codes(text, self._load_codes)
 
     def _should_hide(self, token: str) -> bool:
+        if not self._is_secret(token):
+            return False
         if not is_invitation(self._context.store, token):
-            return is_secret_token(self._context, token)
+            return True
         if self._keeps_invitations:
             return False
         self.has_cut_invitation = True

@@ -51,16 +51,18 @@ def is_valid(context: Context, code: str) -> bool:
         payload = urlsafe_b64decode(f"{code}==")[: _EXPIRY_BYTES + _NONCE_BYTES]
     except ValueError:
         return False
-    organisers = context.store.organisers
-    key = _find_key(context)
-    makers = [maker_of(organiser) for organiser in organisers.list_all()]
-    if not makers:
-        makers.append(FIRST_START)
-    makers.append(CONSOLE)
+    store = context.store  # a long message may have a thousand words of a code's shape
+    key = store.load_once("key of organisers' links", lambda: _find_key(context))
+    makers = store.load_once("makers of organisers' links", lambda: _list_makers(context))
     if not any(hmac.compare_digest(_sign(key, maker, payload), code) for maker in makers):
         return False
     expires_at = datetime.fromtimestamp(int.from_bytes(payload[:_EXPIRY_BYTES]), UTC)
-    return context.now < expires_at and not organisers.is_code_used(code)
+    return context.now < expires_at and not store.organisers.is_code_used(code)
+
+
+def _list_makers(context: Context) -> list[str]:
+    terms = [maker_of(organiser) for organiser in context.store.organisers.list_all()]
+    return [*(terms or [FIRST_START]), CONSOLE]
 
 
 def list_urls(app: AppContext, code: str) -> list[str]:
