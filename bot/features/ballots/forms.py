@@ -72,6 +72,8 @@ from bot.lib.vocabulary.ballots import AND_PATTERN, BUILT_IN_CHOICE_PATTERN, OR_
 
 MAX_QUESTION_CHARS = 1000
 MAX_OPTION_CHARS = 80
+_MAX_TYPED_OPTIONS = 2 * MAX_OPTIONS
+"""With room for lines that are left out, such as "abstain". A longer list is refused unread."""
 MAX_OWN_LEGAL_FORMS = MAX_OPTIONS - len(LEGAL_FORM_KEYS)
 MAX_REASON_CHARS = 300
 MAX_RESOLUTION_CHARS = 1500
@@ -199,9 +201,12 @@ def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     The built-in choices stand in for them, and the review says so. If no other option is left, the
     whole text goes to `parse_options`, which refuses it.
     """
+    typed_lines = _split_options(text, context.answers)
+    if len(typed_lines) > _MAX_TYPED_OPTIONS:
+        raise Refusal("ballot-too-many-options", most=MAX_OPTIONS)
     option_lines = []
     replaced_lines = []
-    for line in _split_options(text, context.answers):
+    for line in typed_lines:
         if any(_is_built_in(title) for title in strip_list_markers([line.strip()])):
             replaced_lines.append(line)
         else:
