@@ -8,6 +8,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, date, datetime, time
 from functools import partial
+from itertools import groupby
 from zoneinfo import ZoneInfo
 
 from bot.framework.forms.engine import (
@@ -26,7 +27,7 @@ from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, 
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.moves import read_move, split_move
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
-from bot.lib.parsing.sentences import Reading, list_dates, list_unused, to_sentences
+from bot.lib.parsing.sentences import Reading, list_unused, select_dated
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import UNTIL
@@ -74,10 +75,13 @@ def left_out_text(lines: Sequence[str]) -> list[Text]:
     """
     if not lines:
         return []
+    dated = select_dated(lines)
     quoted = []
-    for line in lines:
-        key = "form-left-out-date" if list_dates(to_sentences([line])) else "as-is"
-        quoted.append(Text.of(key, text=line))
+    for is_dated, group in groupby(lines, key=dated.__contains__):
+        if is_dated:
+            quoted += [Text.of("form-left-out-date", text=line) for line in group]
+        else:  # a thousand texts take long to translate
+            quoted.append(Text.of("as-is", text="\n".join(group)))
     return [Text.of("form-left-out", lines=tuple(quoted))]
 
 
