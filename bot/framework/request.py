@@ -10,6 +10,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from bot.framework.callbacks import Callback
+from bot.framework.forms.kept_readings import KeptReadings
 from bot.framework.forms.typed_messages import TypedMessage, fingerprint
 from bot.framework.i18n import Language
 from bot.framework.messages import RECEIPT, MessageKind
@@ -350,6 +351,10 @@ class Request(Context):
     """When the user last pressed a button or sent a command; None if unknown to this process."""
     first_part_at: datetime | None = None
     """For a later part of an album or a long paste, when its first part was handled."""
+    first_tried_at: datetime | None = None
+    """The `now` of this update's first transaction, which may be rolled back for a reading."""
+    readings: KeptReadings = field(default_factory=KeptReadings)
+    """What forms have read for this update, also before such a rollback."""
     message_id: int = 0
     """The id of the chat message that the user has just sent or edited; otherwise 0."""
     has_masked_code: bool = False
@@ -366,6 +371,11 @@ class Request(Context):
     """For whom a pressed button acts, kept from the router's check until its handler is called."""
     _loaded: dict[tuple[Hashable, int], Any] = field(default_factory=dict, init=False)
     """The results of `load_once`, by key and the `Sql.revision` at which they were loaded."""
+
+    @property
+    def received_at(self) -> datetime:
+        """The time by which its texts are read. Unlike `now`, a repeated transaction keeps it."""
+        return self.first_tried_at or self.now
 
     @property
     def actor_ref(self) -> str:

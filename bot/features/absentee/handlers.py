@@ -167,7 +167,8 @@ def _hand_over_to_poll(request: Request, draft: Draft, kind: str) -> Screen | No
         return None
     typed = [draft.answers.get(key, "") for key in (ballot_forms.QUESTION, ballot_forms.OPTIONS)]
     texts = list_texts(draft.answers)
-    written_at = min((datetime.fromisoformat(at) for _html, at in texts), default=request.now)
+    times = [datetime.fromisoformat(at) for _html, at in texts]
+    written_at = min(times, default=request.received_at)
     html = "\n\n".join(html for html, _at in texts)
     html = html or escape("\n".join(typed).strip(), quote=False)
     if html:

@@ -356,6 +356,7 @@ ITEM_FORM = Form(
     is_sent_at_once=True,
     is_reviewed_if=_needs_review,
     read=_read_item,
+    read_uses_store=True,
 )
 """The form that adds to the road map: one item, or all the rows of a pasted list."""
 MEETING_ITEM_FORM = Form("meeting_action_item", BASIC_QUESTIONS)

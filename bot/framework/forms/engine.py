@@ -377,7 +377,12 @@ class Form:
     data. A question whose meaning has changed must therefore get another key.
     """
     read: Callable[[Request, str, ParseContext], Reading] | None = None
-    """Returns what a whole message says about its questions; see `bot.framework.forms.reading`."""
+    """Returns what a whole message says about its questions; see `bot.framework.forms.reading`.
+
+    It may run outside the transaction, so it must not use the request unless `read_uses_store`.
+    """
+    read_uses_store: bool = False
+    """Whether `read` looks something up, and so runs within the transaction each time."""
 
     @property
     def title(self) -> Text:

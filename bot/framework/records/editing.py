@@ -72,6 +72,7 @@ def edit_form(record_type: RecordType[Any]) -> Form:
         related_pages=record_type.editing.related_pages,
         find_unusable_choices=record_type.editing.form.find_unusable_choices,
         read=record_type.editing.form.read,
+        read_uses_store=record_type.editing.form.read_uses_store,
     )
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 from traceback import format_tb
@@ -18,6 +18,7 @@ from bot.framework.app_context import AppContext
 from bot.framework.email_links import load_link_actor
 from bot.framework.feature import Command
 from bot.framework.forms.engine import Draft
+from bot.framework.forms.kept_readings import KeptReadings, ReadingNeededError
 from bot.framework.i18n import Language, language_from_code
 from bot.framework.messages import ERROR_NOTICE
 from bot.framework.permissions import Actor, Permission, load_actor
@@ -57,6 +58,8 @@ from storage.store import Store
 
 T = TypeVar("T")
 
+_MAX_INTERRUPTIONS = 3
+"""How often a transaction is rolled back for a reading. After that, it reads by itself."""
 _HASTE_TEXTS = {
     Haste.SECOND_TAP: Text("press-again"),
     Haste.EARLIER_MARKS: Text("press-marks-changed"),
@@ -64,6 +67,25 @@ _HASTE_TEXTS = {
 }
 
 log = structlog.get_logger(__name__)
+
+
+@dataclass(frozen=True)
+class _Admission:
+    """An update that has passed the flood limit and the guard against quick presses."""
+
+    incoming: IncomingUpdate
+    """With the whole text so far, if it is a part of a paste."""
+    request: Request
+    haste: Haste | None
+
+
+@dataclass
+class _Progress:
+    """What the handling of an update keeps when its transaction is rolled back for a reading."""
+
+    readings: KeptReadings = field(default_factory=KeptReadings)
+    admission: _Admission | None = None
+    """No rollback reaches the trackers and the limit, so they are asked only once."""
 
 
 class Dispatcher:
@@ -113,15 +135,29 @@ class Dispatcher:
         with self._metrics.duration.time():
             try:
                 with self._metrics.errors.count_exceptions(Exception):
-                    download = await self._prepare_download(incoming)
-                    process = partial(self._process, incoming=incoming, download=download)
-                    return await self._commit(process, incoming, track_reply=track_reply)
+                    return await self._prepare_and_commit(incoming, track_reply=track_reply)
             except DatabaseUnavailableError:
                 self._throttle.forgive(incoming.sender.address)
                 raise
             except Exception as error:  # noqa: BLE001 - any bug must end in an apology
                 apologise = partial(self._handle_error, incoming, error)
                 return await self._commit(apologise, incoming, track_reply=track_reply)
+
+    async def _prepare_and_commit(
+        self, incoming: IncomingUpdate, *, track_reply: bool
+    ) -> Reply | None:
+        """Commit an update, with its download and its long readings made outside a transaction."""
+        download = await self._prepare_download(incoming)
+        readings = KeptReadings(may_interrupt=True)
+        progress = _Progress(readings)
+        process = partial(self._process, incoming=incoming, download=download, progress=progress)
+        for _ in range(_MAX_INTERRUPTIONS):
+            try:
+                return await self._commit(process, incoming, track_reply=track_reply)
+            except ReadingNeededError as needed:
+                await readings.read_aside(needed.calls)
+        readings.may_interrupt = False
+        return await self._commit(process, incoming, track_reply=track_reply)
 
     async def _prepare_download(self, incoming: IncomingUpdate) -> Screen | None:
         """Return the screen with the file that an update asks for, made on the read connection.
@@ -174,7 +210,11 @@ class Dispatcher:
         return reply
 
     def _process(
-        self, store: Store, incoming: IncomingUpdate, download: Screen | None = None
+        self,
+        store: Store,
+        incoming: IncomingUpdate,
+        download: Screen | None = None,
+        progress: _Progress | None = None,
     ) -> Reply | None:
         if isinstance(incoming.event, GroupEvent):
             return self._process_group(store, incoming, incoming.event)
@@ -200,7 +240,8 @@ class Dispatcher:
                 reopen_address(request, person_id, incoming.sender.address.channel)
             if not incoming.is_from_web:
                 draft = store.drafts.find_open(person_id)
-        return self._throttle_and_route(request, incoming, draft, is_new=is_new)
+        progress = progress or _Progress()
+        return self._throttle_and_route(request, incoming, draft, progress, is_new=is_new)
 
     def _process_group(
         self, store: Store, incoming: IncomingUpdate, event: GroupEvent
@@ -291,9 +332,10 @@ class Dispatcher:
             is_for_hasty_press=True,
         )
 
-    def _throttle_and_route(
+    def _admit(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
-    ) -> Reply | None:
+    ) -> _Admission | Reply | None:
+        """Count an update against the user's limit. If it may not be routed, return its reply."""
         address = incoming.sender.address
         if is_new and not incoming.is_from_web:
             incoming = self._pastes.follow(incoming, draft)
@@ -311,9 +353,33 @@ class Dispatcher:
         haste = self._quick_presses.find_haste(incoming) if is_new else None
         if haste and haste is not Haste.LOST_MARKS:
             return self._answer_hasty_press(request, incoming, haste)
+        return _Admission(incoming, request, haste)
+
+    def _throttle_and_route(
+        self,
+        request: Request,
+        incoming: IncomingUpdate,
+        draft: Draft | None,
+        progress: _Progress,
+        *,
+        is_new: bool,
+    ) -> Reply | None:
+        admission = progress.admission or self._admit(request, incoming, draft, is_new=is_new)
+        if not isinstance(admission, _Admission):
+            return admission
+        progress.admission = admission
+        incoming = admission.incoming
+        request = replace(
+            request,
+            first_part_at=admission.request.first_part_at,
+            message_id=admission.request.message_id,
+            first_tried_at=admission.request.now,
+            readings=progress.readings,
+        )
+        address = incoming.sender.address
+        response = self._respond(request, incoming, draft, admission.haste, is_new=is_new)
         if isinstance(incoming.event, ButtonPress | Command):
             self._last_pressed_at[address] = request.now
-        response = self._respond(request, incoming, draft, haste, is_new=is_new)
         if response is None:
             return None
         if response.is_refusal:

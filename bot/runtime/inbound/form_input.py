@@ -191,7 +191,7 @@ def _read_whole_message(
     is_choice = resolve_answer(request, question, draft, strip_html(html)) in question.choices
     if not html or is_choice:
         return None
-    written_at = event.written_at or request.now
+    written_at = event.written_at or request.received_at
     if not reading.is_more_than_answer(request, form, draft, html, written_at):
         return None
     for file in files:
