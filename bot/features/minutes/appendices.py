@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cache, cached_property, partial
 
 from bot.features.assembly.ballot_words import (
     translate_ballot,
@@ -95,7 +95,7 @@ class Appendices:
             person = ""
             if vote.organisation_id in attendances:
                 person = self._describe_attendee(attendances[vote.organisation_id])
-            marks = "; ".join(self._list_marks(result.ballot, vote))
+            marks = "; ".join(self._list_marks(result.ballot, vote.choice))
             if vote.choice == ABSTAIN:  # the usual label is a plural
                 marks = self.phrases.translate("minutes-doc-vote-abstain")
             day = ""
@@ -190,8 +190,9 @@ class Appendices:
         votes_by_label: dict[str, list[NamedVote]] = {}
         for key in wording.list_keys_in_order(result):
             votes_by_label[self._choice_label(ballot, key)] = []
+        list_marks = cache(partial(self._list_marks, ballot))  # few choices, many voters
         for vote in sorted(result.votes, key=lambda vote: vote.choice is None):
-            for mark in self._list_marks(ballot, vote):
+            for mark in list_marks(vote.choice):
                 votes_by_label.setdefault(mark, []).append(vote)
 
         rows = []
@@ -211,11 +212,11 @@ class Appendices:
         )
         return Table(columns, tuple(rows), has_bold_header=True)
 
-    def _list_marks(self, ballot: Ballot, vote: NamedVote) -> list[str]:
+    def _list_marks(self, ballot: Ballot, choice: str | None) -> list[str]:
         """Return the labels of what an organisation chose. In a ranking, the whole order is one."""
-        if not vote.choice:
+        if not choice:
             return [self.phrases.translate("minutes-doc-not-voting")]
-        marks = [self._choice_label(ballot, key) for key in selected_keys(ballot, vote.choice)]
+        marks = [self._choice_label(ballot, key) for key in selected_keys(ballot, choice)]
         if ballot.kind is BallotKind.RANKING:
             return [" → ".join(marks)]
         return marks

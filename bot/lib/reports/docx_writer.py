@@ -23,7 +23,6 @@ from docx.oxml.text.paragraph import CT_P
 from docx.shared import Emu, Mm, Pt
 from docx.table import Table as DocxTable
 from docx.text.paragraph import Paragraph as DocxParagraph
-from docx.text.run import Run
 from lxml.etree import Element, SubElement, _Element
 
 from bot.lib.reports.docx_model import (
@@ -48,7 +47,7 @@ from bot.lib.reports.docx_ruled_tables import (
     build_ruled_table,
     build_signature,
 )
-from bot.lib.reports.docx_text import add_run, normalise_text, set_style
+from bot.lib.reports.docx_text import add_run, add_text, normalise_text, set_style
 
 TEMPLATE_PATH = Path(__file__).parent / "styles_template.docx"
 
@@ -287,7 +286,7 @@ def _fill_last_table(file: DocxFile, rows: list[list[str]]) -> None:
     for index, texts in enumerate(rows):
         row = deepcopy(template)
         for run, text in zip(row.iter(qn("w:r")), texts, strict=True):
-            Run(run, file).text = normalise_text(text)
+            add_text(run, text)
         properties = Element(qn("w:trPr"))
         if sum(map(len, texts)) <= MAX_UNSPLIT_ROW_CHARS:
             SubElement(properties, qn("w:cantSplit"))
