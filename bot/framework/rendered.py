@@ -72,6 +72,10 @@ class Style(NamedTuple):
     """See `Choice.hint`."""
 
 
+_PLAIN_STYLE = Style()
+"""That of most cells."""
+
+
 class RenderedLead(NamedTuple):
     """What stands before a title; see `Lead`."""
 
@@ -386,6 +390,8 @@ def _load_column_style(values: list[Any]) -> ColumnStyle:
 
 
 def _load_style(values: list[Any]) -> Style:
+    if not any(values):
+        return _PLAIN_STYLE
     style = Style(*values)
     return style._replace(options=_load_buttons(style.options))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import cache, partial
+from functools import cache, lru_cache, partial
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template, pass_context
@@ -41,6 +41,9 @@ _STYLED_TAGS = {
     "\n": "<br>",
 }
 """What replaces the markup of Telegram in an email."""
+
+_sanitise = lru_cache(maxsize=512)(sanitise_html)
+"""The emails of a broadcast have most texts in common, and each has them as HTML and plain text."""
 
 
 @dataclass(frozen=True)
@@ -98,7 +101,7 @@ def render_email(
 def _clean(frame: Frame, html: str) -> str:
     """Sanitise Telegram HTML, and name the sections for which it has chat commands."""
     translate = frame.translator.for_language(frame.language)
-    return name_sections(sanitise_html(html), translate=translate)
+    return name_sections(_sanitise(html), translate=translate)
 
 
 @cache
