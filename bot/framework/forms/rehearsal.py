@@ -64,6 +64,8 @@ class Outgoing:
     cards: Sequence[QuotedCard] = ()
     group_posts: Sequence[Text] = ()
     """One phrase that names all the connected groups that get a new post; none if none does."""
+    consequences: Sequence[Text] = ()
+    """The warnings of `Feature.watches`, if `rehearse` was asked for them."""
 
 
 def list_notices(rehearsal: Rehearsal) -> list[Screen]:
@@ -108,18 +110,29 @@ def rehearse(
     choose: CardChooser,
     *,
     is_silent: bool = False,
+    is_watched: bool = False,
 ) -> Outgoing:
     """Return the cards and group posts of a complete draft, and change nothing.
 
     There are none if submitting would be refused or ask another question, which the user learns
     on pressing the button, or if the request may only read.
+
+    With `is_watched`, the same run also gives what `rehearse_consequences` would.
     """
     if request.store.sql.read_only:
         return Outgoing()
     notifications: list[Notification] = []
     collecting = replace(request, rehearsed=notifications, receipt_ids=[])
     submission = engine.to_submission(route.form, draft, is_silent=is_silent)
-    submit = partial(route.submit, collecting, submission)
+    watches = start_watches(collecting, form_object_ids(route, draft.subject)) if is_watched else []
+    consequences: list[Text] = []
+
+    def submit() -> Screen:
+        reply = route.submit(collecting, submission)
+        for list_consequences in watches:
+            consequences.extend(list_consequences())
+        return reply
+
     send = partial(_run_with_jobs, collecting, route.sending_jobs, submit)
     groups = {chat.id: chat.title for chat in request.store.group_chats.list_all()}
     try:
@@ -136,12 +149,13 @@ def rehearse(
                     card = replace(card, recipients=describe_recipients(collecting, copies))
                 cards.append(card)
     except (Refusal, engine.QuestionNeededError):
-        return Outgoing()
+        return Outgoing(consequences=consequences)
     told_ids = {each.recipient.person_id for each in notifications if not each.replaces_message_id}
     names = [groups[chat_id] for chat_id in sorted(told_ids & groups.keys())]
-    if not names:
-        return Outgoing(cards)
-    return Outgoing(cards, [Text.of("review-group-post", names=", ".join(names), count=len(names))])
+    group_posts = []
+    if names:
+        group_posts.append(Text.of("review-group-post", names=", ".join(names), count=len(names)))
+    return Outgoing(cards, group_posts, consequences)
 
 
 def _run_with_jobs(request: Request, kinds: Sequence[str], send: Callable[[], Screen]) -> Screen:

@@ -335,19 +335,20 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         preview = route.warning(request, draft)
     elif not form.needs_review and engine.LATE_KEY in draft.answers:
         preview = reviews.review_late_answer(request, route, draft)
-    consequences = rehearse_consequences(request, route, draft)
     if isinstance(preview, Screen):
+        consequences = rehearse_consequences(request, route, draft)
         preview = reading.add_to_review(form, draft, preview).append(Closing(*consequences))
         return preview, _digest(request, preview)
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     submit = submit_button(request, draft)
-    outgoing = Outgoing()
     paper = None
     if isinstance(preview, reviews.Review) and preview.cards:
-        outgoing = rehearse(request, route, draft, preview.cards)
+        outgoing = rehearse(request, route, draft, preview.cards, is_watched=True)
         paper = preview.paper
+    else:
+        outgoing = Outgoing(consequences=rehearse_consequences(request, route, draft))
     review = reviews.review_screen(form, draft, in_words, preview, submit, outgoing)
-    review = reading.add_to_review(form, draft, review).append(Closing(*consequences))
+    review = reading.add_to_review(form, draft, review).append(Closing(*outgoing.consequences))
     return review, _digest(request, review, paper)
 
 
