@@ -36,7 +36,7 @@ from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import Rehearsal, commonest_notice
 from bot.framework.forms.reviews import Review
-from bot.framework.i18n import Translator
+from bot.framework.i18n import Translator, refusal_text
 from bot.framework.request import Request
 from bot.framework.screen import Button, Screen, Text, lines
 
@@ -92,6 +92,8 @@ def _review_edition(
     warnings: list[Text] = []
     if is_news or answers.get(forms.TELL) == YES:
         audience, warnings = _describe_roll(request, content)
+    if obstacle := state.find_obstacle(request.now):  # it has come up since the form was opened
+        warnings.append(refusal_text(obstacle))
     return Review(
         question,
         summary=lines(signature, *facts, audience),

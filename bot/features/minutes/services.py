@@ -104,10 +104,9 @@ def issue(
     state = load_state(request, meeting)
     check_may_issue(request, state)
     meeting = close_meeting(request, meeting)
-    if request.rehearsed is None:  # a rehearsal keeps nothing, and its refusal is shown to nobody
-        # Nothing is written between the checks and `collect`, so the votes are read once for both.
-        for ballot in ballots.list_counted(state.ballots):
-            ballots.check_is_intact(request, ballot)
+    # Nothing is written between the checks and `collect`, so the votes are read once for both.
+    for ballot in ballots.list_counted(state.ballots):
+        ballots.check_is_intact(request, ballot)
     content = replace(collect(request, meeting, state.content, corrections), counters=counters)
     if not content.secretary:
         content = replace(content, secretary=name_person(request, request.actor.id))

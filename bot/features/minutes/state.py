@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.features.assembly.models import Ballot, Meeting, MeetingStage, Seat, Verdict, filter_open
+from bot.features.assembly.operations.ballots import list_counted
 from bot.features.assembly.operations.roll import list_roll
 from bot.features.minutes.content import compose, list_results
 from bot.features.minutes.differences import list_differences
@@ -101,6 +102,9 @@ class MinutesState:
             return Refusal("minutes-too-early")
         if ballot := self.open_ballot:
             return Refusal("minutes-ballot-is-open", question=ballot.question)
+        for counted in list_counted(self.ballots):
+            if counted.mismatches:
+                return Refusal("ballot-differs-from-journal", number=str(counted.id))
         return None
 
 

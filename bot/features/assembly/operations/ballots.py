@@ -105,8 +105,13 @@ def check_is_unfinished(ballot: Ballot) -> None:
 
 
 def check_is_intact(context: Context, ballot: Ballot) -> None:
-    """Raise Refusal if the ballot differs from the journal. It can then only be cancelled."""
-    if integrity.verify(context, ballot.id):
+    """Raise Refusal if the ballot differs from the journal. It can then only be cancelled.
+
+    The rehearsal of a review goes by the last check, as every screen does.
+    """
+    is_rehearsal = context.rehearsed is not None
+    mismatches = ballot.mismatches if is_rehearsal else integrity.verify(context, ballot.id)
+    if mismatches:
         raise Refusal("ballot-differs-from-journal", number=str(ballot.id))
 
 
@@ -284,17 +289,16 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
         raise Refusal("ballot-is-not-counted")
     check_is_intact(context, ballot)
     store = context.store
-    box = context.store.votes.load_box(ballot)
-    sha256 = get_summary(context, ballot).file_sha256
-    ballot = replace(ballot, final_at=context.now, file_sha256=sha256)
+    summary = get_summary(context, ballot)  # the check has compared it with the votes
+    ballot = replace(ballot, final_at=context.now, file_sha256=summary.file_sha256)
     store.ballots.update(ballot)
     integrity.commit(context, "ballot final", ballot, "final")
     _refresh_cards(context, ballot)
 
-    _register_decision(context, ballot, box)
+    _register_decision(context, ballot, summary.outcome)
     subject = find_subject(context, ballot)
     if subject and not ballot.is_procedural:
-        subject.on_final(context, ballot, rules.count_box(ballot, box))
+        subject.on_final(context, ballot, summary.outcome)
     later = store.ballots.find_next_round(ballot.id)
     while later:
         if later.awaits_signature and later.meeting_id != ballot.meeting_id:
@@ -303,9 +307,9 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     return ballot
 
 
-def _register_decision(context: Context, ballot: Ballot, box: BallotBox) -> None:
+def _register_decision(context: Context, ballot: Ballot, outcome: Outcome) -> None:
     """Enter a final result in the register, if it is a decision, and close its milestone."""
-    winners = integrity.list_registered_titles(ballot, box)
+    winners = integrity.list_registered_titles(ballot, outcome)
     if winners is None:
         return
     store = context.store

@@ -14,9 +14,16 @@ from typing import TYPE_CHECKING, Literal, NamedTuple, get_args
 
 from bot.features.assembly.counting.ballot_file import digest, file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import list_places, winning_options
-from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.counting.summary import summarise_count
-from bot.features.assembly.models import Ballot, BallotBox, Bilingual, Decision, Verdict, Vote
+from bot.features.assembly.models import (
+    Ballot,
+    BallotBox,
+    Bilingual,
+    Decision,
+    Outcome,
+    Verdict,
+    Vote,
+)
 
 if TYPE_CHECKING:
     from bot.framework.request import Context
@@ -118,7 +125,13 @@ def _hash_part(
         return digest(FORMATS[format_number].describe_definition(ballot, box))
     if part == "result" and (ballot.verdict or ballot.closed_at):
         return digest([ballot.verdict, file_hash or file_sha256(write_ballot_file(ballot, box))])
-    if part == "final" and (ballot.final_at or ballot.file_sha256):
+    if part == "final":
+        return _hash_finality(ballot)
+    return digest(None)
+
+
+def _hash_finality(ballot: Ballot) -> str:
+    if ballot.final_at or ballot.file_sha256:
         return digest([ballot.final_at, ballot.file_sha256])
     return digest(None)
 
@@ -138,11 +151,11 @@ def _hash_decision(store: Store, ballot_id: int) -> str:
 def commit(context: Context, action: str, ballot: Ballot, part: Part) -> None:
     """Journal an action with the present state of one part of a ballot."""
     format_number = max(FORMATS)
-    box = context.store.votes.load_box(ballot)
-    details: dict[str, str | int] = {
-        part + _SUFFIX: _hash_part(part, ballot, box, format_number),
-        _FORMAT_DETAIL: format_number,
-    }
+    if part == "final":  # no vote has to be read for it
+        sha256 = _hash_finality(ballot)
+    else:
+        sha256 = _hash_part(part, ballot, context.store.votes.load_box(ballot), format_number)
+    details: dict[str, str | int] = {part + _SUFFIX: sha256, _FORMAT_DETAIL: format_number}
     context.audit(action, ballot=ballot.id, **details)
 
 
@@ -288,9 +301,8 @@ def _has_committed_votes(ballot: Ballot, box: BallotBox, committed: dict[int, _C
     return may_have_totals or ballot.paper_count is None
 
 
-def list_registered_titles(ballot: Ballot, box: BallotBox) -> list[str] | None:
+def list_registered_titles(ballot: Ballot, outcome: Outcome) -> list[str] | None:
     """Return the lines of `Decision.winners`, or None if nothing enters the register."""
-    outcome = count_box(ballot, box)
     if ballot.is_procedural:
         return None
     if outcome.verdict is Verdict.ORDERED:

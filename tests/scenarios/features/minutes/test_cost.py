@@ -7,12 +7,18 @@ from unittest.mock import patch
 import pytest
 
 from bot.features.assembly.models import Meeting
+from bot.features.assembly.operations import ballots
 from bot.features.minutes import messages
+from bot.features.minutes.forms import ISSUE_FORM
 from bot.framework import i18n
+from bot.framework.forms.callbacks import ResumeForm
 from tests.support.labels import ru
 from tests.support.samples.minutes import CHAIR, IDS, add_members, hold_meeting, vote_by_hands
 from tests.support.statements import count_statements
+from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, open_minutes, review_minutes
+from tests.support.steps.people import as_organiser
+from tests.support.steps.records import texts
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -59,6 +65,23 @@ async def test_a_vote_altered_after_the_review_stops_the_issue(
     assert await world.rows("SELECT count(*) FROM minutes") == [(0,)]
 
 
+async def test_an_issue_is_not_offered_once_a_ballot_is_known_to_be_altered(
+    world: World, meeting: Meeting
+) -> None:
+    await review_minutes(world, meeting)
+    await world.execute("UPDATE votes SET salt = 'x' WHERE ballot_id = 2")
+    await as_organiser(world, lambda request: ballots.save_check(request, 2))
+    reason = ru("ballot-differs-from-journal", number="2")
+
+    review = await press(world, ORGANISER, ResumeForm(meeting.id, ISSUE_FORM.name))
+    assert reason in review
+
+    shown_count = len(world.messages(ORGANISER))
+    await open_minutes(world, meeting, ORGANISER)
+    assert reason in "".join(texts(world, ORGANISER)[shown_count:])  # it takes several messages
+    assert ru("minutes-issue") not in world.labels(ORGANISER)
+
+
 async def test_a_signature_draws_each_long_notice_once(world: World, meeting: Meeting) -> None:
     await issue_minutes(world, meeting)
     await open_minutes(world, meeting, CHAIR)
@@ -74,4 +97,4 @@ async def test_a_signature_draws_each_long_notice_once(world: World, meeting: Me
         await world.presses_keys(CHAIR, "minutes-sign")
 
     assert notices <= building.call_count <= notices + 1 < parts  # a pass may end inside a text
-    assert counts["list_ballot_roll"] <= 2 * ITEMS  # to check each, and to register it
+    assert counts["list_ballot_roll"] == ITEMS  # to check each
