@@ -78,20 +78,28 @@ class Traces:
         names = [detail.value for detail in self.details if detail.kind == "name"]
         surnames = {surname for name in names for surname in list_surnames(name)}
 
-        @cache
-        def points_to_person(fragment: str) -> bool:
-            return contains_name(fragment, surnames) or self.remove_from(fragment) != fragment
-
+        split = cache(lambda text: set(list_fragments(text)))
+        judged: set[str] = set()
+        pointing: set[str] = set()
         findings = set()
         for stored in texts:
-            fragments = set(list_fragments(stored.text))
-            found = set(filter(points_to_person, fragments))
+            fragments = split(stored.text)
+            pointing |= self._filter_pointing(fragments - judged, surnames)
+            judged |= fragments
+            found = fragments & pointing
             if not self.organisation_ids.isdisjoint(stored.party_ids):
                 found.update(filter(self._is_unknown_contact, fragments))
                 if stored.is_imported:
                     found.add(stored.text)
             findings |= {Finding(stored.subject, self.fingerprint(words)) for words in found}
         return findings
+
+    def _filter_pointing(self, fragments: set[str], surnames: set[str]) -> set[str]:
+        """Return the fragments that have one of the surnames, or a contact of the person."""
+        found = {each for each in fragments if self.remove_from(each) != each}
+        if fragments and contains_name(" ".join(fragments), surnames):  # few texts have one
+            found |= {each for each in fragments if contains_name(each, surnames)}
+        return found
 
     def _is_unknown_contact(self, fragment: str) -> bool:
         return has_contact(remove_contacts(fragment, self.listed_keys.__contains__))
