@@ -110,7 +110,9 @@ def change(request: Request, zone: ZoneInfo) -> None:
         elif changes := request.store.changes.take_to_tell(Subject.of(move.record)):
             key = Subject.of(move.record).key
             request.store.jobs.cancel(editing.TELL_CHANGES_JOB, key, request.now)
-            copies.update_copies(request, move.record)  # added files were waiting for that job
+            file_keys = editing.list_file_keys(type_of(request, move.record))
+            if any(change.field in file_keys for change in changes):  # they waited for that job
+                copies.update_copies(request, move.record)
             _notify_recipients(request, move, move.new_times, old_zone, changes)
 
 
