@@ -222,7 +222,8 @@ class OutboxWorker(SleepingWorker):
             return claimed, store.outbox.find_next_work_time(self._channel.name)
 
         # Quiet, or each batch of a broadcast would make the other channel's worker scan the queue.
-        claimed, next_work_at = await self._database.transaction(unit, is_quiet=True)
+        async with self._database.jobs_lock:
+            claimed, next_work_at = await self._database.transaction(unit, is_quiet=True)
         self._has_recovered = True
         for delivery, _ in finished:
             self._unrecorded.pop(delivery.id, None)

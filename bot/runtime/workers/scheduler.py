@@ -66,12 +66,15 @@ class Scheduler(SleepingWorker):
     async def run_due_jobs(self) -> None:
         """Run jobs until none is due. Each has its own transaction, so a press waits for only one.
 
+        The outbox waits for all of them; see `Database.jobs_lock`.
+
         A job that raises is rolled back and retried after RETRY_DELAY. After MAX_ATTEMPTS it is
         marked as failed. So is a job that keeps crashing or hanging the process. Staff can then
         give it one more attempt at a time. A closing job is never given up.
         """
-        while await self._database.transaction(self._run_first_due):
-            self._failpoints.reach("due-committed")
+        async with self._database.jobs_lock:
+            while await self._database.transaction(self._run_first_due):
+                self._failpoints.reach("due-committed")
 
     def _run_first_due(self, store: Store) -> bool:
         """Run the job that is due first, and return whether there was one."""

@@ -82,6 +82,7 @@ class CountingDatabase:
 
     def __init__(self, database: Database, after: Callable[[], None] = lambda: None) -> None:
         self._database = database
+        self.jobs_lock = database.jobs_lock
         self._after = after
         self.transaction_count = 0
 

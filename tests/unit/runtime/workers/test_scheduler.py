@@ -6,11 +6,15 @@ import asyncio
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
+from bot.framework.messages import ERROR_NOTICE
 from bot.framework.request import JobContext
+from bot.framework.screen import Text, screen
 from bot.runtime.failpoints import FailPoints
 from bot.runtime.workers.scheduler import Scheduler
 from storage.store import Store
+from tests.support import users
 from tests.support.jobs import make_job_type
+from tests.support.steps.people import register_organisers
 from tests.support.world import World
 
 HOUR = timedelta(hours=1)
@@ -55,6 +59,24 @@ async def test_job_runs_once_when_it_is_due(world: World) -> None:
     await scheduler.run_due_jobs()
     await scheduler.run_due_jobs()
     assert recorder.keys == ["1"]
+
+
+async def test_nothing_is_sent_between_jobs_that_are_due_together(world: World) -> None:
+    def tell(job: JobContext) -> None:
+        job.notify_organisers(screen(Text("record-saved")), kind=ERROR_NOTICE, key="")
+
+    def take_back(job: JobContext) -> None:
+        job.store.outbox.cancel([1], job.now)
+
+    users.add_accounts(world.telegram)
+    await register_organisers(world)
+    scheduler = _make_scheduler(world, tell=tell, take_back=take_back)
+    await _schedule(world, "tell", "", world.clock.now() - HOUR)
+    await _schedule(world, "take_back", "", world.clock.now())
+
+    await asyncio.gather(scheduler.run_due_jobs(), world.app.telegram_outbox.deliver_due())
+
+    assert await world.rows("SELECT state FROM outbox WHERE id = 1") == [("cancelled",)]
 
 
 async def test_overdue_jobs_run_oldest_first_with_their_due_time(world: World) -> None:
