@@ -76,6 +76,8 @@ def read_invitation(_request: Request, text: str, context: ParseContext) -> Read
 
 
 def _spell_out_days(text: str) -> str:
+    if not says(r"\d", text):  # most sentences have no number, and the patterns are slow
+        return text
     return repeat_months(keep_first_days(text), also_after_commas=False)
 
 

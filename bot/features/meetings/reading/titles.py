@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from bot.features.meetings.keys import TITLE
 from bot.features.meetings.reading.places import EVENT, REQUEST
@@ -42,15 +42,26 @@ def read_title(reading: Reading, sentences: Sequence[Sentence], start: DateWords
             reading.add(TITLE, [capitalise(re.sub(r"(?i)^(?:(?:re|fwd?): )+", "", title))])
             sentence.take_all()
             return
-    for sentence, phrase in _list_candidates(sentences, start)[:1]:
+    if found := _choose_candidate(_find_candidates(sentences, start)):
+        sentence, phrase = found
         sentence.take(phrase)
         reading.add(TITLE, [_to_title(phrase)], is_sure=False)
 
 
-def _list_candidates(
+def _choose_candidate(candidates: Iterator[tuple[Sentence, str]]) -> tuple[Sentence, str] | None:
+    """Return the first that says more than "meeting" alone, or else the very first."""
+    first = None
+    for pair in candidates:
+        if not is_filler(pair[1]):
+            return pair
+        first = first or pair
+    return first
+
+
+def _find_candidates(
     sentences: Sequence[Sentence], start: DateWords | None
-) -> list[tuple[Sentence, str]]:
-    """Return what may be the title, the likeliest first.
+) -> Iterator[tuple[Sentence, str]]:
+    """Yield what may be the title, the likeliest first.
 
     A phrase that names a kind of meeting leads: the nearest before the date, or else one after it
     or above it. Then come a heading, the first words beside the date, and the sentences below.
@@ -65,15 +76,13 @@ def _list_candidates(
         beside = _list_phrases([start.sentence])
         lead = start.sentence.text.partition(start.text)[0]
         nearest = [pair for pair in reversed(beside) if pair[1] in lead]
+    yield from filter(_names_event, [*nearest, *beside])
     phrases_above = _list_phrases([each for each in above if not list_dates([each])])
+    yield from filter(_names_event, phrases_above)
+    yield from (pair for pair in phrases_above if _is_heading(*pair))
+    yield from (pair for pair in beside[:1] if _may_be_name(*pair))
     phrases_below = _list_phrases([each for each in below if not list_dates([each])])
-    candidates = [
-        *filter(_names_event, [*nearest, *beside, *phrases_above]),
-        *(pair for pair in phrases_above if _is_heading(*pair)),
-        *(pair for pair in beside[:1] if _may_be_name(*pair)),
-        *filter(_names_event, phrases_below),
-    ]
-    return sorted(candidates, key=lambda pair: is_filler(pair[1]))  # "meeting" alone says least
+    yield from filter(_names_event, phrases_below)
 
 
 def _names_event(found: tuple[Sentence, str]) -> bool:
