@@ -56,6 +56,10 @@ class BodyRepository(Repository):
         ids = json.dumps(list(only_ids))
         return self._sql.list_by_name("list_body_members_among", Member, body_id=body_id, ids=ids)
 
+    def count_members(self, body_id: int, *, only_voters: bool) -> int:
+        count = self._sql.value("count_body_members", body_id=body_id, only_voters=int(only_voters))
+        return int(count)
+
     def list_member_ids(self, body_id: int) -> list[int]:
         return [member.organisation_id for member in self.list_members(body_id)]
 

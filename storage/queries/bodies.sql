@@ -42,6 +42,11 @@ SELECT EXISTS (
 -- Full scan: the general assembly's list is the register.
 SELECT organisation_id, name, votes FROM current_body_members WHERE body_id = :body_id ORDER BY name, organisation_id;
 
+-- name: count_body_members$
+-- Count a body's present members, or with :only_voters those of them who vote.
+-- Full scan: the general assembly's list is the register.
+SELECT count(*) FROM current_body_members WHERE body_id = :body_id AND votes >= :only_voters;
+
 -- name: list_body_members_among
 -- List those of a body's members that are in the JSON array :ids, by name. This repeats the view current_body_members,
 -- which SQLite would read whole before filtering.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from bot.features.assembly.models import (
     ASSEMBLY_ID,
@@ -54,12 +55,11 @@ def ask_body(key: str, *, counts_voters: bool, tell: Tell = Tell.ON_REQUEST) -> 
     """
 
     def list_options(context: Context) -> dict[int, str]:
-        bodies = context.store.bodies
-        list_ids = bodies.list_voter_ids if counts_voters else bodies.list_member_ids
+        count = partial(context.store.bodies.count_members, only_voters=counts_voters)
         names = list_body_names(context)
-        options = {ASSEMBLY_ID: f"{names[ASSEMBLY_ID]} · {len(list_ids(ASSEMBLY_ID))}"}
+        options = {ASSEMBLY_ID: f"{names[ASSEMBLY_ID]} · {count(ASSEMBLY_ID)}"}
         for body in _list_other_bodies(context):
-            options[body.id] = f"{body.name} · {len(list_ids(body.id))}"
+            options[body.id] = f"{body.name} · {count(body.id)}"
         return options
 
     picker = questions.pick(

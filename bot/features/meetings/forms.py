@@ -273,13 +273,18 @@ def _list_people(context: Context, *, with_former: bool = False) -> dict[int, st
     return labels
 
 
+def _can_pick_herself(request: Request) -> bool:
+    return request.actor.is_organiser and bool(request.store.people.get(request.actor.id).name)
+
+
 def _pick_officer(key: str) -> Question:
-    return questions.pick(
+    picker = questions.pick(
         key,
         options=_list_people,
         labels=lambda context: _list_people(context, with_former=True),
         optional=True,
     )
+    return replace(picker, is_known_to_have_options=_can_pick_herself)
 
 
 def _echo(request: Request, draft: Draft) -> Value:

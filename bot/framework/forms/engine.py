@@ -260,8 +260,10 @@ class Question:
     """Returns {id: label} of a picker's options. Its answer is ids separated by spaces."""
     subject_options: Callable[[Context, int], Mapping[int, str]] | None = None
     """Replaces `options` where they depend on the form's subject, which it gets."""
+    is_known_to_have_options: Callable[[Request], bool] = lambda _request: False
+    """If this is true, a form opens without listing the options of its optional picker."""
     labels: Callable[[Context], Mapping[int, str]] | None = None
-    """The same with those that are no longer offered, which a record may still have."""
+    """The `options` with those that are no longer offered, which a record may still have."""
     describe_options: Callable[[Context, Collection[int]], Mapping[int, str]] = (
         lambda _context, _ids: {}
     )

@@ -187,6 +187,8 @@ def _preset_picker(
 
     An edit asks even then: it saves only what differs from the initial answers.
     """
+    if question.optional and question.is_known_to_have_options(request):
+        return {}
     options = pickers.list_options(request, question, subject)
     if question.optional:
         if options:
