@@ -50,8 +50,9 @@ def erase_person(context: Context, person: Person) -> list[Text]:
         context.audit("person erased", person=account.ref)
     if was_known:  # a stranger could take any surname, and give staff work by erasing it
         _erase_from_texts(context, traces)
-    for organiser_id in store.organisers.list_ids():  # they hold their messages and applications
-        store.cards.mark_stale_for_rights(organiser_id, None, context.now)
+    # Organisers hold the person's messages and applications.
+    staff = [(organiser_id, None) for organiser_id in store.organisers.list_ids()]
+    store.cards.mark_stale_for_many_rights(staff, context.now)
     store.outbox.erase_finished_bodies(WEEKLY_NOTE.name)  # any of them may quote the person
     notes = []
     for organisation in cleared:
