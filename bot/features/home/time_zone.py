@@ -105,14 +105,11 @@ def change(request: Request, zone: ZoneInfo) -> None:
     weekly_note.ensure_scheduled(request)
     for move in moves:
         if not _try_to_move(request, move):
-            copies.update_copies(request, move.record)
+            copies.schedule_update(request, move.record)
             _notify_recipients(request, move, move.old_times, old_zone, ())
         elif changes := request.store.changes.take_to_tell(Subject.of(move.record)):
             key = Subject.of(move.record).key
             request.store.jobs.cancel(editing.TELL_CHANGES_JOB, key, request.now)
-            file_keys = editing.list_file_keys(type_of(request, move.record))
-            if any(change.field in file_keys for change in changes):  # they waited for that job
-                copies.update_copies(request, move.record)
             _notify_recipients(request, move, move.new_times, old_zone, changes)
 
 
@@ -205,7 +202,7 @@ def _try_to_move(request: Request, move: _Move) -> bool:
         return False
     answers = {key: at.isoformat() for key, at in move.new_times.items()}
     with suppress(Refusal, QuestionNeededError), request.store.savepoint():
-        editing.edit_record(request, move.record, answers)
+        editing.edit_record(request, move.record, answers, copies.schedule_update)
         return True
     return False
 

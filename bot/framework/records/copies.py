@@ -606,5 +606,10 @@ def _needs_recall_message(context: Context, copy: Copy) -> bool:
     return copy.kind == NOTICE.name and copy.may_have_arrived and may_be_told
 
 
+def schedule_update(context: Context, record: Record) -> None:
+    """Leave `update_copies` to a job, which has a transaction of its own."""
+    context.store.jobs.schedule(UPDATE_COPIES_JOB, Subject.of(record).key, context.now)
+
+
 def update_outdated_copies(job: JobContext) -> None:
     update_copies(job, Subject.from_key(job.key))

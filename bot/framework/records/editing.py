@@ -49,6 +49,9 @@ REASON_KEY = "record_reason"
 """The key of the question why a record is cancelled."""
 TELL_CHANGES_JOB = "notify of changes"
 
+CopyUpdater = Callable[[Context, Record], None]
+"""`copies.update_copies` or, if many records are edited at once, `copies.schedule_update`."""
+
 
 def edit_form(record_type: RecordType[Any]) -> Form:
     """Build the form that edits a record, from the questions of the one that creates it.
@@ -232,12 +235,20 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     Recipients are told, unless the draft has `SILENT_KEY` and the changed questions allow that.
     Returns the record's card or, if a file was taken out of a sent record, its history.
     """
+    draw_reply = _save_changes(record_type, request, draft, copies.update_copies)
+    return draw_reply()
+
+
+def _save_changes(
+    record_type: RecordType[Any], request: Request, draft: Draft, update_copies: CopyUpdater
+) -> Callable[[], Screen]:
+    """Do the work of `save_edit`, and return the function that draws its reply."""
     record = record_type.get(request, draft.subject)
     subject = Subject.of(record)
     current = record_type.read_answers(request, record)
     changed = find_changes(request, record, draft)
     if not changed:
-        return access.show_card(request, record).prepend(Text("form-unchanged"))
+        return lambda: access.show_card(request, record).prepend(Text("form-unchanged"))
 
     request.use_daily_quota("edit", f"{subject.key}:{request.actor.id}", MAX_DAILY_CORRECTIONS)
     old_addressees = copies.list_addressees(request, record)
@@ -246,7 +257,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     successor_id = record_type.editing.save(request, record, {**current, **changed})
     if successor_id:
         successor = Subject(subject.type, successor_id)
-        return access.show_card(request, successor).prepend(record_type.replaced_text)
+        return lambda: access.show_card(request, successor).prepend(record_type.replaced_text)
 
     saved = record_type.get(request, record.id)
     keys_to_tell: set[str] = set()
@@ -269,17 +280,20 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
         _schedule_correction(request, saved, old_times)
 
     _share_files(request, saved)
-    copies.update_copies(request, saved)
+    update_copies(request, saved)
     copies.send_notice(request, saved, except_ids=old_addressees)
     removed_files = _delete_unlisted_files(request, record, saved)
 
-    if removed_files and old_addressees:
-        response = history.history_screen(request, subject)  # it shows the recall
-    else:
-        response = access.show_card(request, saved)
-    if keys_to_tell:
-        response = _with_whom_to_call(request, saved, response)
-    return response.prepend(Text("record-saved"))
+    def draw_reply() -> Screen:
+        if removed_files and old_addressees:
+            response = history.history_screen(request, subject)  # it shows the recall
+        else:
+            response = access.show_card(request, saved)
+        if keys_to_tell:
+            response = _with_whom_to_call(request, saved, response)
+        return response.prepend(Text("record-saved"))
+
+    return draw_reply
 
 
 def _list_times(context: Context, record: Record) -> set[datetime]:
@@ -363,12 +377,17 @@ def _add_to_history(
             )
 
 
-def edit_record(request: Request, record: Record, answers: Answers) -> None:
+def edit_record(
+    request: Request,
+    record: Record,
+    answers: Answers,
+    update_copies: CopyUpdater = copies.update_copies,
+) -> None:
     """Save checked answers as "Correct it without telling" would. The caller authorises."""
     record_type = type_of(request, record)
     get_uncancelled(record_type, request, record.id)
     draft = Draft(record_type.editing.form.name, record.id, answers={**answers, SILENT_KEY: YES})
-    save_edit(record_type, request, draft)
+    _save_changes(record_type, request, draft, update_copies)
 
 
 def _audit(request: Request, subject: Subject, action: Action, values: Answers) -> None:
