@@ -36,6 +36,11 @@ FILES_NOT_SERVED = (
 _EDIT_METHODS = ("/editMessageText", "/editMessageCaption", "/editMessageReplyMarkup")
 _EDIT_DONE = b'{"ok": true, "result": true}'
 """Takes the place of an edited message, which nobody reads and the library is slow to parse."""
+RAW_ENTITIES = "raw_entities"
+"""The key in `Message.api_kwargs` under which a sent message has its entities, as plain JSON.
+
+Only the smoke test reads them, and parsing them takes the library longer than the rest of a call.
+"""
 
 
 class BotApiRequest(BaseRequest):
@@ -133,6 +138,7 @@ def _load_response(payload: bytes) -> Json:
 
 def _without_unreadable_fields(message: Json) -> Json:
     """Return a sent message in a form that the library accepts, or it would be sent again."""
+    message[RAW_ENTITIES] = message.pop("entities", [])
     if _is_readable(message):
         return message
     required = {"message_id": message["message_id"], "date": 0, "chat": {"id": 0, "type": ""}}

@@ -20,7 +20,7 @@ from bot.app.admin.smoke_test.operator_updates import OperatorUpdates
 from bot.app.registry import list_commands
 from bot.channels.telegram import failures
 from bot.channels.telegram.client import BotApiClient
-from bot.channels.telegram.request import FILES_NOT_SERVED
+from bot.channels.telegram.request import FILES_NOT_SERVED, RAW_ENTITIES
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import (
     UNAUTHORISED_HINT,
@@ -272,7 +272,7 @@ class TelegramTest:
         text = Text.of("smoke-test-formatting", sample=Markup(FORMATTING_SAMPLE))
         date = Text.of("smoke-test-date", at=Deadline(datetime.now(UTC)))
         await self._send(self._render(screen(Heading(Text("smoke-test-title")), text, date)))
-        arrived = {entity.type for entity in self._sender.last_response.entities}
+        arrived = {entity["type"] for entity in self._sender.last_response.api_kwargs[RAW_ENTITIES]}
         if missing := sorted(EXPECTED_ENTITIES - arrived):
             raise StepFailedError(f"it arrived without {', '.join(missing)}; {REPORT_HINT}")
         return "it arrived with its styles, a link, a folded quotation and a date"
