@@ -20,7 +20,9 @@ from bot.features.assembly.models import (
     select_ids_by_rsvp,
 )
 from bot.features.assembly.operations import meetings
+from bot.features.assembly.operations.ballots import cancel_ballots
 from bot.features.assembly.operations.cards import redraw_business, redraw_open_ballots
+from bot.features.assembly.operations.corrections import changing_facts
 from bot.features.assembly.operations.hall_numbers import fix_numbers
 from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import fix_roll, list_invited_ids, list_seats
@@ -450,8 +452,11 @@ def cancel(request: Request, meeting: Meeting, reason: str) -> None:
 
     A cancelled meeting cannot be edited, so nobody could delete the files later.
     """
-    for ballot in reversed(filter_standing(request.store.ballots.list_for_meeting(meeting.id))):
-        editing.cancel_record(request, ballot, reason)
+    standing = filter_standing(request.store.ballots.list_for_meeting(meeting.id))
+    with changing_facts(request, meeting):
+        cancel_ballots(request, standing, reason)
+    for ballot in standing:
+        editing.finish_cancelling(request, ballot, reason)
     for item in request.store.agenda.list_for(meeting.id):
         if item.files:
             request.store.agenda.update(replace(item, files=""))

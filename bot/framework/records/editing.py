@@ -696,16 +696,19 @@ def submit_cancellation(record_type: RecordType[Any], request: Request, draft: D
 
 def cancel_record(request: Request, record: Record, reason: str) -> Button | None:
     """Cancel and recall a record that may be cancelled; return what its type offers next."""
+    cancel = type_of(request, record).removal.cancel
+    follow_up = cancel(request, record, reason) if cancel else None
+    finish_cancelling(request, record, reason)
+    return follow_up
+
+
+def finish_cancelling(request: Request, record: Record, reason: str) -> None:
+    """Journal and recall a record that its feature has just cancelled."""
     subject = Subject.of(record)
-    record_type = type_of(request, record)
-    follow_up = None
-    if record_type.removal.cancel:
-        follow_up = record_type.removal.cancel(request, record, reason)
     request.store.responses.keep_only(subject, ())
     request.store.changes.add(
         subject, Action.CANCELLED, request.actor.id, request.now, new_value=reason
     )
     _audit(request, subject, Action.CANCELLED, {"reason": reason})
     copies.update_copies(request, subject)
-    _delete_unlisted_files(request, record, record_type.get(request, record.id))
-    return follow_up
+    _delete_unlisted_files(request, record, type_of(request, record).get(request, record.id))

@@ -333,17 +333,26 @@ def decision_date(context: Context, ballot: Ballot) -> date:
 
 def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     """Cancel a ballot that is not final. An open one is never counted; a counted one stays so."""
-    check_is_unfinished(ballot)
-    ballot = replace(ballot, cancel_reason=reason)
-    context.store.ballots.update(ballot)
-    release_newcomers(context, ballot.meeting_id)
-    context.audit("voting cancelled", ballot=ballot.id)
-    context.remark_on_cards(ballot, Text("card-code-cancelled"))
-    if ballot.verdict:
-        _remark_on_result(context, ballot, Text("card-result-cancelled"))
-    _refresh_cards(context, ballot)
-    schedule_result(context, context.store.meetings.get(ballot.meeting_id))
-    return ballot
+    cancel_ballots(context, [ballot], reason)
+    return context.store.ballots.get(ballot.id)
+
+
+def cancel_ballots(context: Context, ballots: Sequence[Ballot], reason: str) -> None:
+    """Cancel ballots of one meeting, and bring the meeting up to date once."""
+    if not ballots:
+        return
+    for ballot in ballots:
+        check_is_unfinished(ballot)
+        context.store.ballots.update(replace(ballot, cancel_reason=reason))
+        context.audit("voting cancelled", ballot=ballot.id)
+        context.remark_on_cards(ballot, Text("card-code-cancelled"))
+        context.redraw_cards(ballot)
+    meeting_id = ballots[0].meeting_id
+    release_newcomers(context, meeting_id)
+    if any(ballot.verdict for ballot in ballots):
+        _remark_on_result(context, ballots[0], Text("card-result-cancelled"))
+    _refresh_cards(context, context.store.ballots.get(ballots[0].id))
+    schedule_result(context, context.store.meetings.get(meeting_id))
 
 
 def is_relied_on(context: Context, ballot: Ballot) -> bool:

@@ -109,8 +109,8 @@ def cancel_meeting(context: Context, meeting: MeetingT, reason: str) -> MeetingT
     """Cancel a meeting with all its ballots; raise Refusal if it has a final result."""
     if has_final_result(context, meeting):
         raise Refusal("ballot-is-final")
-    for ballot in filter_standing(context.store.ballots.list_for_meeting(meeting.id)):
-        ballots.cancel_ballot(context, ballot, reason)
+    standing = filter_standing(context.store.ballots.list_for_meeting(meeting.id))
+    ballots.cancel_ballots(context, standing, reason)
     context.remark_on_cards(Subject("minutes", meeting.id), Text("card-minutes-void"))
     redraw_business(context, meeting.id)
     meeting = replace(meeting, cancel_reason=reason)

@@ -12,6 +12,7 @@ from bot.features.minutes import messages
 from bot.features.minutes.forms import ISSUE_FORM
 from bot.framework import i18n
 from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.records.editing import cancel_record
 from tests.support.labels import ru
 from tests.support.samples.minutes import CHAIR, IDS, add_members, hold_meeting, vote_by_hands
 from tests.support.statements import count_statements
@@ -98,3 +99,16 @@ async def test_a_signature_draws_each_long_notice_once(world: World, meeting: Me
 
     assert notices <= building.call_count <= notices + 1 < parts  # a pass may end inside a text
     assert counts["list_ballot_roll"] == ITEMS  # to check each
+
+
+async def test_cancelling_a_meeting_reads_each_ballots_votes_twice(
+    world: World, meeting: Meeting
+) -> None:
+    with count_statements() as counts:
+        await as_organiser(
+            world, lambda r: cancel_record(r, r.store.meetings.get(meeting.id), "Ошибка")
+        )
+
+    assert counts["list_votes"] <= 2 * ITEMS
+    cancelled = await as_organiser(world, lambda r: r.store.ballots.list_for_meeting(meeting.id))
+    assert [ballot.cancel_reason for ballot in cancelled] == ["Ошибка"] * ITEMS
