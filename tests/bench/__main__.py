@@ -1,7 +1,7 @@
 """`make bench`: prints the figures of docs/benchmarks.md and writes `build/bench.json`.
 
-The exit code is 1 if a benchmark could not be run, or met a fallback that it did not provoke.
-A missed goal is a result, not an error.
+The exit code is 1 if a benchmark or a script could not be run, or met a fallback that it did not
+provoke. A missed goal is a result, not an error.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ from tests.bench import (
 )
 from tests.bench.effort import FULL, QUICK, Effort
 from tests.bench.fallbacks import check_no_fallback
-from tests.bench.features import figures, files, issuing
+from tests.bench.features import figures, files, issuing, runs
 from tests.bench.results import Result, format_row, format_table, write_report
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -98,11 +98,12 @@ def main() -> int:
         except Exception:  # noqa: BLE001 - the other benchmarks can still run
             traceback.print_exc()
             failures.append(name)
+    failures += runs.list_failures()
     print(f"\n{format_table(results)}")
     if not (options.prefix or options.quick or options.only):
         write_report(results, ROOT / "build" / "bench.json")
     if failures:
-        print(f"Could not be run: {', '.join(failures)}", file=sys.stderr)
+        print("Could not be run:", *failures, sep="\n", file=sys.stderr)
     return 1 if failures else 0
 
 

@@ -113,6 +113,7 @@ async def _grow(cluster: Cluster, size: Size) -> Snapshot:
     for _ in range(2):  # so that no work is waiting, which would count as that of every action
         cluster.clock.tick(minutes=15)
         await cluster.settle()
+    await cluster.execute("UPDATE cards SET is_watched = 0")  # every action would redraw them
     await cluster.execute("DELETE FROM handled_updates")
     return await cluster.take_snapshot()
 

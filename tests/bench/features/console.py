@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import Iterator
 from contextlib import redirect_stderr, redirect_stdout
 from functools import partial
 from io import StringIO
-from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 import click
@@ -38,21 +37,22 @@ def list_commands(group: click.Group = cli.veche) -> Iterator[str]:
             yield name
 
 
-async def run_commands(cluster: Cluster) -> AsyncIterator[tuple[str, Cost]]:
-    """Yield the name and the cost of each command. The settings name no server to connect to."""
-    settings = cluster.settings
-    exports = {}
-    for name in list_exports(settings):
+def list_arguments(cluster: Cluster, folder: str) -> dict[str, list[str]]:
+    """Return the arguments of each command, whose files are in `folder`."""
+    commands = dict(COMMANDS)
+    for name in list_exports(cluster.settings):
         extension = "xlsx" if name in cluster.app.context.features.exports else "zip"
-        exports[f"export {name}"] = (f"{{folder}}/{name}.{extension}",)
-    with TemporaryDirectory() as folder, patch.object(cli, "_cluster_settings", lambda: settings):
-        for name, patterns in (COMMANDS | exports).items():
-            arguments = [*name.split(), *(each.format(folder=folder) for each in patterns)]
-            run = partial(cli.veche.main, arguments, standalone_mode=False)
-            with (
-                redirect_stdout(StringIO()),
-                redirect_stderr(StringIO()),
-                measure(cluster.app.database) as cost,
-            ):
-                await run_in_thread(run)
-            yield name, cost
+        commands[f"export {name}"] = (f"{{folder}}/{name}.{extension}",)
+    return {name: [each.format(folder=folder) for each in commands[name]] for name in commands}
+
+
+async def run_command(cluster: Cluster, arguments: list[str]) -> Cost:
+    """The settings name no server to connect to."""
+    with (
+        patch.object(cli, "_cluster_settings", lambda: cluster.settings),
+        redirect_stdout(StringIO()),
+        redirect_stderr(StringIO()),
+        measure(cluster.app.database) as cost,
+    ):
+        await run_in_thread(partial(cli.veche.main, arguments, standalone_mode=False))
+    return cost

@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager, suppress
 from dataclasses import replace
 from itertools import product
 
+from bot.features.people.callbacks import OpenWebsite
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.feature import Command, Route
@@ -104,7 +105,7 @@ class ScriptFinder(ChatCrawler):
             is_read_only=route.is_read_only and len(visits) == 1 and not setup,
         )
         if (
-            isinstance(action, Command)
+            isinstance(action, Command | OpenWebsite)
             or route.required_channel
             or role.sender.address.channel != "telegram"
         ):
@@ -186,5 +187,9 @@ def _name_script(action: Callback | Command) -> str:
 
 def _to_step(action: Action) -> Step:
     if isinstance(action, FileMessage):
-        return Upload(action.name, lambda _size: pdf_file())
+        return Upload(action.name, _make_pdf)
     return action
+
+
+def _make_pdf(_size: clusters.Size) -> bytes:
+    return pdf_file()

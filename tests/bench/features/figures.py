@@ -80,9 +80,6 @@ async def report_worst(effort: Effort) -> list[Result]:
     usual = await run_size(USUAL, effort)
     _write_all_actions()
     print(f"\n{_format_worst()}\n")
-    for run in RUNS.values():
-        for failure in run.failures:
-            print(f"Not played to its end with {run.size}: {failure}", file=sys.stderr)
     unreached = list_unreached(usual)
     if effort.share == 1 and not effort.pattern:
         print(f"Not reached: {', '.join(unreached)}")

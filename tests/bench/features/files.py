@@ -9,18 +9,16 @@ from __future__ import annotations
 import sys
 from collections.abc import Sequence
 from pathlib import Path
-from random import Random
 from tempfile import TemporaryDirectory
 
 from bot.features.announcements.callbacks import NewAnnouncement
-from bot.runtime.file_store import MAX_FILE_BYTES
 from tests.bench.actions import open_ballot
 from tests.bench.cluster import create_cluster
 from tests.bench.effort import Effort
 from tests.bench.features.clusters import Size, open_cluster
+from tests.bench.features.letters import LARGEST_LETTER, make_largest_file
 from tests.bench.features.runs import USUAL, Run, play_all
-from tests.bench.features.scripts import CHAT, Script, Upload
-from tests.bench.features.seeded import SEED
+from tests.bench.features.scripts import CHAT, EMAIL, Script, Upload
 from tests.bench.processes import resident_megabytes, run_bot
 from tests.bench.results import Result
 from tests.support.crawl.roles import Role
@@ -29,18 +27,15 @@ from tests.support.plugins import collect_items
 MEMORY_GOAL_MEGABYTES, REFUSAL_GOAL_SECONDS = 300, 2
 
 
-def _make_largest_file(_size: Size) -> bytes:
-    return b"%PDF-1.7" + Random(SEED).randbytes(MAX_FILE_BYTES - 1000)
-
-
 LARGE_FILES = [
     Script(
         "the largest attachment",
         Role.ORGANISER,
-        [Upload("scan.pdf", _make_largest_file)],
+        [Upload("scan.pdf", lambda _size: make_largest_file())],
         setup=[(Role.ORGANISER, NewAnnouncement())],
         interfaces=[CHAT],
     ),
+    Script("the largest letter", Role.EMAIL_MEMBER, [LARGEST_LETTER], interfaces=[EMAIL]),
     *collect_items("bench", "LARGE_FILES"),
 ]
 

@@ -1,17 +1,20 @@
-"""Plays a script in the chat or on the website, and measures each of its steps."""
+"""Plays a script in one of the interfaces, and measures each of its steps."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import AsyncIterator, Awaitable, Callable
 from dataclasses import replace
+from email.policy import SMTP
 from functools import partial
 from html import unescape
-from itertools import pairwise
+from itertools import chain, pairwise
 from unittest.mock import patch
 
 import httpx
+from pydantic import SecretStr
 
+from bot.app.composition import build_mailbox_poller
 from bot.channels.web.urls import GENERATED_FILE_PATH, form_path, to_path
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Command
@@ -20,16 +23,19 @@ from bot.framework.forms.engine import Draft
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.runtime.inbound.reply import Reply
+from bot.sandbox.telegram.models import Json
 from storage.store import Store
 from tests.bench.features.clusters import Size
 from tests.bench.features.meter import Cost, measure
 from tests.bench.features.scripts import (
+    Letter,
     LongText,
     Page,
     Paste,
     Script,
     Sql,
     Step,
+    Typed,
     Upload,
     Wait,
     describe,
@@ -38,6 +44,7 @@ from tests.bench.features.texts import MESSAGE_CHARS
 from tests.support.crawl.cluster import Cluster, make_update
 from tests.support.crawl.roles import Role
 from tests.support.crawl.visits import list_button_data
+from tests.support.steps.emails import AUTHSERV_ID
 from tests.support.web_client import WebClient, find_saved_file
 
 Input = Callable[[], Awaitable[object]]
@@ -144,7 +151,7 @@ class ChatPlayer:
             self._cluster.clock.tick(days=1)
             await self._cluster.settle()
 
-    def _to_text(self, step: str | Paste | LongText) -> str:
+    def _to_text(self, step: Typed) -> str:
         if isinstance(step, Paste):
             return step.make_text(self._size)
         return step if isinstance(step, str) else step.text
@@ -194,6 +201,69 @@ class ChatPlayer:
 
         await self._cluster.app.database.transaction(save)
         self._reply = None
+
+
+class GroupPlayer(ChatPlayer):
+    """Presses buttons under a group's posts, and replies to the newest post."""
+
+    async def _list_inputs(
+        self, role: Role, step: Step, _following: Step | None
+    ) -> AsyncIterator[tuple[str, Input]]:
+        telegram = self._cluster.telegram
+        group = next(chat for chat in telegram.data.chats.values() if chat.kind == "group")
+        if role.value not in group.member_ids:
+            group.member_ids.append(role.value)
+        posts = [each for each in telegram.history(role.value, group.id) if each["from"]["is_bot"]]
+        if isinstance(step, type):
+            send = partial(telegram.press, role.value, *self._find_button(posts, step))
+        elif isinstance(step, Callback):
+            data = await self._cluster.button_data(role.value, step)
+            send = partial(telegram.press, role.value, posts[-1]["message_id"], data)
+        else:
+            text = self._to_text(step)
+            send = partial(telegram.say, role.value, text, reply_to=posts[-1]["message_id"])
+
+        async def send_to_group() -> None:
+            send(chat_id=group.id)
+
+        yield "", send_to_group
+
+    def _find_button(self, posts: list[Json], type_: type[Callback]) -> tuple[int, str]:
+        """Return the id of the message, and the button's data."""
+        for post in reversed(posts):
+            for button in chain(*post["buttons"]):
+                if isinstance(self._codec.find(button.get("data", "")), type_):
+                    return post["message_id"], button["data"]
+        raise NotReachedError(f"{type_.__name__} is not offered")
+
+
+class EmailPlayer(ChatPlayer):
+    """Hands letters to the mailbox's worker, as if it had fetched them.
+
+    Each replies to the last message for its sender, if there is one.
+    """
+
+    async def _list_inputs(
+        self, role: Role, step: Letter, _following: Step | None
+    ) -> AsyncIterator[tuple[str, Input]]:
+        app, person_id = self._cluster.app, self._cluster.person_ids.get(role, 0)
+        mailbox = {"mailbox_url": SecretStr("imap://unused"), "mailbox_authserv_id": AUTHSERV_ID}
+        app = replace(app, settings=app.settings.model_copy(update=mailbox))
+        poller = build_mailbox_poller(app, self._cluster.clock.now)
+        email = step.make_email(role.email)
+        [(sent_id,)] = await self._cluster.rows(
+            f"SELECT max(id) FROM outbox WHERE person_id = {person_id} AND body <> ''"
+        )
+        if sent_id:
+            sent = await app.database.read(lambda store: store.emails.find(sent_id))
+            email["In-Reply-To"] = f"<{sent.message_id}@example.org>"
+        content = email.as_bytes(policy=SMTP)
+
+        async def receive() -> None:
+            if not await poller._attempt_message("1", content):
+                raise NotReachedError("the letter was left in the mailbox")
+
+        yield "", receive
 
 
 class WebPlayer(ChatPlayer):
@@ -294,4 +364,4 @@ class WebPlayer(ChatPlayer):
 
 
 def _is_form_input(step: Step | None) -> bool:
-    return step is SubmitForm or isinstance(step, str | Upload | Paste | LongText | StepCallback)
+    return step is SubmitForm or isinstance(step, Typed | Upload | StepCallback)

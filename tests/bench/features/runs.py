@@ -5,16 +5,24 @@ from __future__ import annotations
 import asyncio
 import gc
 import re
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import astuple, dataclass, field, replace
+from tempfile import TemporaryDirectory
+
+from structlog.testing import capture_logs
 
 from tests.bench.effort import Effort
-from tests.bench.features import console, scenarios
+from tests.bench.fallbacks import check_no_fallback
+from tests.bench.features import console, letters, scenarios
 from tests.bench.features.checkpoint import Checkpoint
 from tests.bench.features.clusters import Size, open_cluster
 from tests.bench.features.discovery import open_finder
 from tests.bench.features.meter import Cost, measure_press
-from tests.bench.features.players import ChatPlayer, WebPlayer
-from tests.bench.features.scripts import CHAT, CONSOLE, WEBSITE, Script, describe
+from tests.bench.features.players import ChatPlayer, EmailPlayer, GroupPlayer, WebPlayer
+from tests.bench.features.scripts import CHAT, CONSOLE, EMAIL, GROUP, WEBSITE, Script, describe
 from tests.support.crawl.chat import route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import Role
@@ -26,6 +34,7 @@ USUAL = Size(organisations=30, items=10)
 LEAST_PRESSES, LEAST_MEGABYTES = 3, 4
 """A usual cost below these counts as this much in a ratio, which would otherwise be noise."""
 MAX_REPEATED_SCRIPTS = 12
+PROGRESS_SCRIPTS = 50
 _ROLE_NAMES = {
     Role.ORGANISER: "staff",
     Role.SECOND_ORGANISER: "staff",
@@ -83,11 +92,18 @@ async def run_size(size: Size, effort: Effort) -> Run:
             await play_all(cluster, scripts, run)
             await _repeat_deciding(cluster, scripts, run, effort.rounds - 1)
             if re.search(effort.pattern, CONSOLE):
-                async for name, cost in console.run_commands(cluster):
-                    run.costs[Action("staff", CONSOLE, name)] = cost
-                    run.reached.add("export" if name.startswith("export") else name)
+                await _run_commands(cluster, run)
         RUNS[size] = run
     return RUNS[size]
+
+
+async def _run_commands(cluster: Cluster, run: Run) -> None:
+    with TemporaryDirectory() as folder:
+        for name, arguments in console.list_arguments(cluster, folder).items():
+            action = Action("staff", CONSOLE, name)
+            with _noting_failure(run, action):
+                run.add(action, await console.run_command(cluster, [*name.split(), *arguments]))
+                run.reached.add("export" if name.startswith("export") else name)
 
 
 async def _list_scripts(effort: Effort) -> list[Script]:
@@ -99,11 +115,17 @@ async def _list_scripts(effort: Effort) -> list[Script]:
         async with open_cluster(USUAL) as cluster:
             with open_finder(cluster) as finder:
                 found = list(finder.find(routes[:: round(1 / effort.share)]))
-        written = [*scenarios.SCRIPTS, *scenarios.list_long_messages()]
+        written = [
+            *scenarios.SCRIPTS,
+            *scenarios.list_long_messages(),
+            *scenarios.list_group_scripts(),
+            *letters.list_scripts(),
+        ]
         _scripts.extend(found)
         _scripts.extend(each for each in written if re.search(effort.pattern, each.name))
         _scripts.extend(scenarios.list_long_answers(found))
         _scripts.sort(key=lambda script: not script.is_read_only)
+        _show_progress(f"found {len(_scripts)} scripts")
     return _scripts
 
 
@@ -143,24 +165,52 @@ async def play_all(cluster: Cluster, scripts: list[Script], run: Run) -> None:
     """Play each script in each of its interfaces, on the cluster as it is now."""
     roles = {script.role for script in scripts if WEBSITE in script.interfaces}
     browsers = {role: await telegram_user_browser(cluster, role.value) for role in roles}
-    players = {CHAT: ChatPlayer(cluster, run.size), WEBSITE: WebPlayer(cluster, run.size, browsers)}
+    players = {
+        CHAT: ChatPlayer(cluster, run.size),
+        GROUP: GroupPlayer(cluster, run.size),
+        EMAIL: EmailPlayer(cluster, run.size),
+        WEBSITE: WebPlayer(cluster, run.size, browsers),
+    }
     checkpoint = await Checkpoint.save(cluster)
     gc.collect()
     gc.freeze()  # as the bot does after its start
-    for script in scripts:
-        who = _name_role(script)
+    for number, script in enumerate(scripts, 1):
         for interface in script.interfaces:
             if not script.is_read_only:
                 await checkpoint.restore()
-            try:
-                async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
-                    async for step, cost in players[interface].play(script):
-                        run.add(Action(who, interface, script.name, step), cost)
-            except Exception as error:  # noqa: BLE001 - it is printed, and the others can still run
-                run.failures.append(f"{Action(who, interface, script.name)}: {error!r}")
-            else:
-                run.reached.update(map(describe, script.steps), [f"form {script.form}"])
+            await _play(players[interface], script, interface, run)
+        if number % PROGRESS_SCRIPTS == 0:
+            _show_progress(f"{run.size}: {number} of {len(scripts)} scripts")
     await checkpoint.restore()
+
+
+async def _play(player: ChatPlayer, script: Script, interface: str, run: Run) -> None:
+    action = Action(_name_role(script), interface, script.name)
+    with _noting_failure(run, action):
+        async with asyncio.timeout(HANG_TIMEOUT_SECONDS):
+            async for step, cost in player.play(script):
+                run.add(replace(action, step=step), cost)
+        run.reached.update(map(describe, script.steps), [f"form {script.form}"])
+
+
+@contextmanager
+def _noting_failure(run: Run, action: Action) -> Iterator[None]:
+    """Keep the block's error or fallback for the report, so that the other scripts can run."""
+    try:
+        with capture_logs() as entries:
+            yield
+        check_no_fallback("\n".join(map(str, entries)))
+    except Exception as error:  # noqa: BLE001 - `list_failures` reports it
+        run.failures.append(f"{action}: {error!r}")
+        _show_progress(f"{run.size}: failed: {run.failures[-1]}")
+
+
+def _show_progress(text: str) -> None:
+    print(f"[{time.process_time() / 60:.1f} processor minutes] {text}", file=sys.stderr)
+
+
+def list_failures() -> list[str]:
+    return [f"{run.size}: {failure}" for run in RUNS.values() for failure in run.failures]
 
 
 def list_unreached(run: Run) -> list[str]:

@@ -9,20 +9,29 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date, timedelta
 
-from bot.features.assembly.callbacks import ShowAgendaItem, ShowMinutes
-from bot.features.minutes.callbacks import SignMinutes
+from bot.features.announcements.callbacks import Acknowledge, Place
+from bot.features.assembly.callbacks import CallMeetingFromPoll, ShowAgendaItem, ShowMinutes
+from bot.features.assembly.models import ASSEMBLY_ID, Presence
+from bot.features.bodies import forms as bodies
+from bot.features.inbox.callbacks import FileItem, SendToOrganisers, ShowInboxItem
+from bot.features.meetings.attendance.callbacks import RecordRsvp, SetGuestPresence
+from bot.features.minutes.callbacks import FixMinutesTypo, SignMinutes
 from bot.features.people import callbacks as people
+from bot.features.polls.callbacks import AnswerPoll
 from bot.features.roadmap.callbacks import NewRoadmapItem
 from bot.features.roadmap.rows import MAX_ROWS
 from bot.framework.confirmation import Confirm
 from bot.framework.feature import Command
-from bot.framework.forms.callbacks import SubmitForm
+from bot.framework.forms.callbacks import EditAnswer, SubmitForm
 from bot.framework.forms.engine import Widget
+from bot.framework.records.callbacks import EditRecord
 from bot.runtime.inbound.events import MAX_RICH_TEXT_CHARS
-from tests.bench.features.clusters import FIRST_ADDED, ISSUED, RUNNING, Size
-from tests.bench.features.scripts import CHAT, WEBSITE, Paste, Script, Sql, Wait
+from tests.bench.features.clusters import FIRST_ADDED, ISSUED, RUNNING, SAMPLE, Size
+from tests.bench.features.scripts import CHAT, GROUP, WEBSITE, Paste, Script, Sql, Wait, describe
 from tests.bench.features.seeded import SEED, list_companies
 from tests.bench.features.texts import MESSAGE_CHARS, list_long_texts
+from tests.support.crawl import assembly as crawled
+from tests.support.crawl.cluster import SENT_NEWS
 from tests.support.crawl.roles import LEFT, Role
 from tests.support.plugins import ALL_FEATURES, collect_items
 from tests.support.years import Texts
@@ -35,6 +44,13 @@ _END_BUSINESS = (
     "UPDATE ballots SET cancel_reason = 'Отменено' WHERE closed_at IS NULL",
 )
 """Organisations on the roll of an open meeting or ballot cannot be merged."""
+_GUEST_ID = list(Role).index(Role.GUEST)
+"""People are numbered in the order of their roles, but LISTED comes last."""
+_PENDING_APPLICATION_ID = 2
+_NEXT_INBOX_ITEM_ID = 7000
+_SET_NEXT_INBOX_ITEM_ID = (
+    f"UPDATE sqlite_sequence SET seq = {_NEXT_INBOX_ITEM_ID - 1} WHERE name = 'inbox_items'"
+)
 
 
 def _make_road_map(size: Size) -> str:
@@ -62,6 +78,39 @@ SCRIPTS = (
         [ShowAgendaItem(RUNNING + 1), "Слушали доклад о плане", "Решили: утвердить план"],
         interfaces=[CHAT],
     ),
+    Script(
+        "FixMinutesTypo",
+        STAFF,
+        [FixMinutesTypo(ISSUED), "медицинских", "врачебных", SubmitForm],
+        form="minutes_typo",
+    ),
+    Script(
+        "EditRecord of the assembly",
+        STAFF,
+        [EditRecord(ASSEMBLY_ID, "body"), EditAnswer(0, bodies.NOTICE_DAYS), "12", SubmitForm],
+        form="body_edit",
+    ),
+    Script(
+        "WriteToApplicant",
+        STAFF,
+        [people.WriteToApplicant(_PENDING_APPLICATION_ID), "Пришлите устав", SubmitForm],
+        form="application_message",
+    ),
+    Script(
+        "FileItem",
+        STAFF,
+        [ShowInboxItem(_NEXT_INBOX_ITEM_ID), FileItem],
+        setup=[
+            (STAFF, Sql(_SET_NEXT_INBOX_ITEM_ID)),
+            (Role.THIRD_MEMBER, Command("menu")),
+            (Role.THIRD_MEMBER, "Мы согласны"),
+            (Role.THIRD_MEMBER, SendToOrganisers),
+        ],
+    ),
+    Script("CallMeetingFromPoll", STAFF, [CallMeetingFromPoll(SAMPLE, "2026-03-20T12:00+07:00")]),
+    Script(
+        "SetGuestPresence", STAFF, [SetGuestPresence(crawled.RUNNING, _GUEST_ID, Presence.ABSENT)]
+    ),
     Script("the jobs of eight days", STAFF, [Wait(8)], interfaces=[CHAT]),
     *collect_items("bench", "SCRIPTS"),
 )
@@ -75,6 +124,19 @@ def list_long_messages() -> Iterator[Script]:
             for text in list_long_texts(length):
                 steps += [Command("menu"), text]
         yield Script("long messages", role, steps, interfaces=[CHAT], may_be_refused=True)
+
+
+def list_group_scripts() -> Iterator[Script]:
+    """Yield the presses that act in a group, and the longest replies and commands there."""
+    texts = list_long_texts(MESSAGE_CHARS)
+    commands = [
+        replace(each, text=f"/start {each.text}"[:MESSAGE_CHARS], question="/start")
+        for each in texts
+    ]
+    for role in (Role.MAIN, Role.STRANGER):
+        for button in (RecordRsvp, AnswerPoll, Acknowledge(SENT_NEWS, 0, Place.CARD)):
+            yield Script(f"{describe(button)} in a group", role, [button], interfaces=[GROUP])
+        yield Script("long messages in a group", role, texts + commands, interfaces=[GROUP])
 
 
 def list_long_answers(scripts: Iterable[Script]) -> Iterator[Script]:

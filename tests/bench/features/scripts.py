@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from email.message import EmailMessage
 
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Command
 from tests.bench.features.clusters import Size
 from tests.support.crawl.roles import Role
 
-CHAT, WEBSITE, CONSOLE = "chat", "website", "console"
+CHAT, WEBSITE, CONSOLE, EMAIL, GROUP = "chat", "website", "console", "email", "group"
 
 
 @dataclass(frozen=True)
@@ -36,6 +37,13 @@ class LongText:
 
 
 @dataclass(frozen=True)
+class Letter:
+    name: str
+    make_email: Callable[[str], EmailMessage]
+    """Takes the sender's address."""
+
+
+@dataclass(frozen=True)
 class Page:
     path: str
 
@@ -52,7 +60,8 @@ class Sql:
     statement: str
 
 
-Step = Callback | type[Callback] | Command | str | Upload | Paste | LongText | Page | Wait | Sql
+Typed = str | Paste | LongText
+Step = Callback | type[Callback] | Command | Typed | Upload | Letter | Page | Wait | Sql
 """A class stands for the first such button of the previous reply."""
 
 

@@ -4,11 +4,16 @@ from __future__ import annotations
 
 from random import Random
 
+from bot.features.people.callbacks import Selection
 from bot.framework.request import Request
+from bot.plugins.figures.columns.callbacks import WriteToFiltered
+from tests.bench.features.scripts import Script
 from tests.bench.features.seeded import SEED
+from tests.support.crawl.roles import Role
 from tests.support.years import insert, list_member_ids
 
 COLUMNS = ("Выручка за год", "Число работников", "Экспорт", "Расходы на разработки")
+SCRIPTS = [Script("WriteToFiltered", Role.ORGANISER, [WriteToFiltered(Selection.ALL)])]
 
 
 def grow(request: Request) -> None:

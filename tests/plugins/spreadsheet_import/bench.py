@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from io import BytesIO
+from itertools import cycle, islice
+from xml.sax.saxutils import escape
+from zipfile import ZIP_DEFLATED, ZipFile
 
 from xlsxwriter import Workbook
 
@@ -66,11 +69,35 @@ def _make_oversized_workbook(size: Size) -> bytes:
     return make_xlsx(HEADER[:2], *rows)
 
 
-def _send(name: str, make: Callable[[Size], bytes], *steps: Step) -> Script:
+def _make_ods(rows: Iterable[tuple[str, ...]]) -> bytes:
+    namespaces = " ".join(
+        f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
+        for name in ("office", "table", "text")
+    )
+    xml = [f"<office:document-content {namespaces}><office:body><office:spreadsheet>"]
+    xml.append('<table:table table:name="1">')
+    cell = '<table:table-cell office:value-type="string"><text:p>{}</text:p></table:table-cell>'
+    for row in rows:
+        xml += ["<table:table-row>", *map(cell.format, map(escape, row)), "</table:table-row>"]
+    xml.append("</table:table></office:spreadsheet></office:body></office:document-content>")
+    buffer = BytesIO()
+    with ZipFile(buffer, "w", ZIP_DEFLATED) as archive:
+        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        archive.writestr("META-INF/manifest.xml", "<manifest/>")
+        archive.writestr("content.xml", "".join(xml))
+    return buffer.getvalue()
+
+
+def _make_oversized_ods(size: Size) -> bytes:
+    """Return 100,000 full rows at ten times the items."""
+    return _make_ods(islice(cycle(list_rows(MAX_ROWS)), size.items * 1000))
+
+
+def _send(name: str, make: Callable[[Size], bytes], *steps: Step, suffix: str = "xlsx") -> Script:
     return Script(
         name,
         Role.ORGANISER,
-        [Upload("list.xlsx", make), *steps],
+        [Upload(f"list.{suffix}", make), *steps],
         setup=[(Role.ORGANISER, ImportList())],
         interfaces=[CHAT],
     )
@@ -81,7 +108,10 @@ LARGE_FILES = [
     _send("the longest sheet", _make_longest_workbook, *_CONFIRM),
     _send("a sheet with a far cell", _make_sparse_workbook),
 ]
-OVERSIZED_FILES = [_send("an oversized sheet", _make_oversized_workbook)]
+OVERSIZED_FILES = [
+    _send("an oversized sheet", _make_oversized_workbook),
+    _send("an oversized ODS sheet", _make_oversized_ods, suffix="ods"),
+]
 SCRIPTS = [
     Script(
         "import of a file",
