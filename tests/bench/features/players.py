@@ -272,7 +272,13 @@ class WebPlayer(ChatPlayer):
     def __init__(self, cluster: Cluster, size: Size, browsers: dict[Role, WebClient]) -> None:
         super().__init__(cluster, size)
         self._browsers = browsers
+        self._cookies = {role: httpx.Cookies(browsers[role].client.cookies) for role in browsers}
         self._page = ""
+
+    def play(self, script: Script) -> AsyncIterator[tuple[str, Cost]]:
+        """Begin signed in, even if an earlier script has signed out."""
+        self._browsers[script.role].client.cookies = self._cookies[script.role]
+        return super().play(script)
 
     def _list_shown_data(self) -> list[str]:
         return super()._list_shown_data() or list(map(unescape, _BUTTON.findall(self._page)))
@@ -350,8 +356,9 @@ class WebPlayer(ChatPlayer):
 
     async def _finish_loading(self, browser: WebClient, response: httpx.Response) -> None:
         """Fetch the page's charts, and the file that it has generated."""
-        if response.is_error:
-            raise NotReachedError(f"status {response.status_code}")
+        # The page after an accepted press may be refused: that of an organisation that she has left.
+        if response.is_server_error or (response.is_error and not response.history):
+            raise NotReachedError(f"status {response.status_code} at {response.url.path}")
         if not response.headers["content-type"].startswith("text/html"):
             return
         self._page = response.text
