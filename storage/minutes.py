@@ -75,9 +75,10 @@ class MinutesRepository(Repository):
         return int(self._sql.value("find_next_minutes_number", body_id=body_id, year=year))
 
     def find_latest(self, meeting_id: int) -> Edition | None:
-        query = "find_latest_minutes"
-        load = partial(self._sql.find, query, _edition_from_row, meeting_id=meeting_id)
-        return self._sql.load_once((query, meeting_id), load)
+        def load() -> Edition | None:
+            return self._sql.find("find_latest_minutes", _edition_from_row, meeting_id=meeting_id)
+
+        return self._sql.load_once(("latest minutes", meeting_id), load)
 
     def get_latest(self, meeting_id: int) -> Edition:
         """Return the latest edition; raise Refusal before the issue."""
