@@ -20,6 +20,7 @@ from bot.channels.telegram.decode import (
     log_unreadable_update,
     read_update,
 )
+from bot.channels.telegram.polled_updates import PolledUpdates
 from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.groups.models import GroupCommand
@@ -234,10 +235,18 @@ class UpdateReceiver:
         The offset advances only after a whole batch is committed.
         """
         offset: int | None = None
+        polled = PolledUpdates(self._accept_untrusted, self._is_suspect)
         while not stop.is_set():
-            batch = await self._fetch_batch(sender, offset, stop)
-            if batch and await self._handle_batch(batch, stop):
+            fetch = partial(self._fetch_batch, sender, offset, stop)
+            if not (batch := await fetch()):
+                continue
+            errors = await polled.handle(batch, fetch)
+            self._note_errors(errors)
+            if errors:
+                await wait_for_event(stop, RETRY_DELAY_SECONDS)
+            else:
                 offset = 1 + max(update.update_id for update in batch)
+        await polled.finish()
         await asyncio.gather(self._acknowledge(sender, offset), self.shut_down())
 
     async def _fetch_batch(
@@ -288,23 +297,16 @@ class UpdateReceiver:
         self._seconds_since_warning += self._conflict_backoff
         return self._conflict_backoff
 
-    async def _handle_batch(self, batch: Sequence[Update], stop: asyncio.Event) -> bool:
-        """Handle updates concurrently; return False, after a pause, if any was not committed."""
-        tasks = []
-        for update in batch:
-            tasks.append(asyncio.create_task(self._accept_untrusted(update)))
-            if self._quarantine.is_suspect(_input_id(update)):
-                await asyncio.wait(tasks)  # later updates must not overtake it
-        results = await asyncio.gather(*tasks, return_exceptions=True)
-        errors = {str(result): result for result in results if isinstance(result, Exception)}
+    def _is_suspect(self, update: Update) -> bool:
+        return self._quarantine.is_suspect(_input_id(update))
+
+    def _note_errors(self, errors: Sequence[Exception]) -> None:
+        """Log each reason why the updates of a batch were not committed."""
         self.storage_problem = ""
-        for reason, error in errors.items():
+        for reason, error in {str(error): error for error in errors}.items():
             log.error("updates cannot be saved", reason=reason)
             if isinstance(error, DatabaseUnavailableError) and not self.storage_problem:
                 self.storage_problem = reason
-        if errors:
-            await wait_for_event(stop, RETRY_DELAY_SECONDS)
-        return not errors
 
     async def _acknowledge(self, sender: TelegramSender, offset: int | None) -> None:
         """Send the final offset at shutdown, so that handled updates are not redelivered."""

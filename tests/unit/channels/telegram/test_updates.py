@@ -19,13 +19,16 @@ from bot.channels.telegram.client import create_client
 from bot.channels.telegram.decode import decode_update, parse_update, reduce_update
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
+from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.events import IncomingUpdate, OtherContent
 from bot.runtime.inbound.quarantine import Quarantine
 from bot.runtime.inbound.throttling import BUCKET_CAPACITY, FLOOD_REJECTIONS
 from bot.runtime.workers.base import Worker
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
+from storage.database import DatabaseUnavailableError
 from tests.support import users
+from tests.support.bot_process import wait_until
 from tests.support.http_server import serve_asgi
 from tests.support.stub_http_server import TOKEN, StubHttpServer
 from tests.support.world import World
@@ -54,6 +57,45 @@ async def poll_batch(world: World, server: StubHttpServer, *batch: Json) -> str:
     await polling
     await sender.close()
     return str(server.calls[1][1]["offset"])
+
+
+@pytest.mark.parametrize("fails_once", [False, True])
+async def test_a_slow_update_holds_up_only_its_sender_and_is_not_acknowledged(
+    world: World, monkeypatch: pytest.MonkeyPatch, fails_once: bool
+) -> None:
+    monkeypatch.setattr("bot.channels.telegram.polled_updates.LOOK_AHEAD_SECONDS", 0.01)
+    monkeypatch.setattr("bot.channels.telegram.updates.RETRY_DELAY_SECONDS", 0)
+    handle, release, stop = Dispatcher.handle, asyncio.Event(), asyncio.Event()
+    committed: list[str] = []
+
+    async def handle_slowly(self: Dispatcher, incoming: IncomingUpdate, **options: bool) -> object:
+        if incoming.event.name == "mydata" and not release.is_set():
+            await release.wait()
+            if fails_once:
+                raise DatabaseUnavailableError("locked")
+        reply = await handle(self, incoming, **options)
+        committed.append(incoming.event.name)
+        return reply
+
+    for user in (users.STRANGER, users.ORGANISER):
+        world.telegram.start(user)
+    await world.settle()
+    monkeypatch.setattr(Dispatcher, "handle", handle_slowly)
+    receiver, waiting = world.app.update_receiver, world.telegram.data.updates
+    world.telegram.say(users.ORGANISER, "/mydata")
+    polling = asyncio.create_task(receiver.poll(world.app.telegram_sender, stop))
+    await wait_until(lambda: receiver._latest_tasks)
+    world.telegram.say(users.ORGANISER, "/menu")
+    world.telegram.say(users.STRANGER, "/help")
+
+    await wait_until(lambda: committed)
+    assert (committed, len(waiting)) == (["help"], 3)
+
+    release.set()
+    await wait_until(lambda: not waiting)
+    stop.set()
+    await polling
+    assert committed == ["help", "mydata", "menu"]
 
 
 UNREADABLE_CONTENTS = {
