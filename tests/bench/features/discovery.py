@@ -66,6 +66,8 @@ class ScriptFinder(ChatCrawler):
         self._reached: set[str] = set()
 
     def find(self, routes: Sequence[Route]) -> Iterator[Script]:
+        # The crawl's state makes a new invitation, whose code would differ when it is played.
+        self.follow(Role.OUTSIDER, Command("start", self._cluster.invitation_code))
         for route in routes:
             for role in (*ROLES, *RARE_ROLES):
                 if role in ROLES or route_name(route) not in self._reached:

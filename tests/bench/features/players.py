@@ -166,14 +166,15 @@ class ChatPlayer:
         if isinstance(step, type):
             button = next((each for each in shown if isinstance(each, step)), None)
             if button is None:
-                raise NotReachedError(f"{step.__name__} is not offered")
+                offered = sorted({type(each).__name__ for each in shown})
+                raise NotReachedError(f"{step.__name__} is not among {offered}")
             return button
         if (
             isinstance(step, Callback)
             and _CHANGING_FIELDS & vars(step).keys()
             and step not in shown
         ):
-            return next((each for each in shown if type(each) is type(step)), step)
+            return next((each for each in shown if _identify(each) == _identify(step)), step)
         return step
 
     def _list_shown_data(self) -> list[str]:
@@ -278,6 +279,7 @@ class WebPlayer(ChatPlayer):
     def play(self, script: Script) -> AsyncIterator[tuple[str, Cost]]:
         """Begin signed in, even if an earlier script has signed out."""
         self._browsers[script.role].client.cookies = self._cookies[script.role]
+        self._page = ""
         return super().play(script)
 
     def _list_shown_data(self) -> list[str]:
@@ -356,7 +358,7 @@ class WebPlayer(ChatPlayer):
 
     async def _finish_loading(self, browser: WebClient, response: httpx.Response) -> None:
         """Fetch the page's charts, and the file that it has generated."""
-        # The page after an accepted press may be refused: that of an organisation that she has left.
+        # The page after an accepted press may be refused, such as that of what it has removed.
         if response.is_server_error or (response.is_error and not response.history):
             raise NotReachedError(f"status {response.status_code} at {response.url.path}")
         if not response.headers["content-type"].startswith("text/html"):
@@ -368,6 +370,12 @@ class WebPlayer(ChatPlayer):
             paths += [file_path] if f'"{file_path}"' in response.text else []
         for path in paths:
             await browser.client.get(unescape(path))
+
+
+def _identify(button: Callback | None) -> tuple[type, list[int]]:
+    """Return a button's class and the ids of its records."""
+    fields = vars(button) if button else {}
+    return type(button), [value for name, value in fields.items() if name.endswith("_id")]
 
 
 def _is_form_input(step: Step | None) -> bool:

@@ -10,8 +10,13 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.features.announcements.callbacks import Acknowledge, Place
-from bot.features.assembly.callbacks import CallMeetingFromPoll, ShowAgendaItem, ShowMinutes
-from bot.features.assembly.models import ASSEMBLY_ID, Presence
+from bot.features.assembly.callbacks import (
+    CallMeetingFromPoll,
+    CastVote,
+    ShowAgendaItem,
+    ShowMinutes,
+)
+from bot.features.assembly.models import ASSEMBLY_ID, FOR, Presence, Rsvp
 from bot.features.bodies import forms as bodies
 from bot.features.inbox.callbacks import FileItem, SendToOrganisers, ShowInboxItem
 from bot.features.meetings.attendance.callbacks import RecordRsvp, SetGuestPresence
@@ -26,13 +31,21 @@ from bot.framework.forms.callbacks import EditAnswer, SubmitForm
 from bot.framework.forms.engine import Widget
 from bot.framework.records.callbacks import EditRecord
 from bot.runtime.inbound.events import MAX_RICH_TEXT_CHARS
-from tests.bench.features.clusters import FIRST_ADDED, ISSUED, RUNNING, SAMPLE, Size
+from tests.bench.features.clusters import (
+    FIRST_ADDED,
+    ISSUED,
+    OPEN_VOTE,
+    PLANNED,
+    RUNNING,
+    SAMPLE,
+    Size,
+)
 from tests.bench.features.scripts import CHAT, GROUP, WEBSITE, Paste, Script, Sql, Wait, describe
 from tests.bench.features.seeded import SEED, list_companies
 from tests.bench.features.texts import MESSAGE_CHARS, list_long_texts
 from tests.support.crawl import assembly as crawled
 from tests.support.crawl.cluster import SENT_NEWS
-from tests.support.crawl.roles import LEFT, Role
+from tests.support.crawl.roles import LEFT, NEIGHBOUR, Role
 from tests.support.plugins import ALL_FEATURES, collect_items
 from tests.support.years import Texts
 
@@ -65,6 +78,10 @@ def _make_road_map(size: Size) -> str:
 
 SCRIPTS = (
     Script("pasted road map", STAFF, [NewRoadmapItem(), Paste(_make_road_map), SubmitForm]),
+    Script("CastVote in a hall", Role.MAIN, [CastVote(RUNNING, 0, 0, FOR)]),
+    Script("CastVote remotely", Role.MAIN, [CastVote(OPEN_VOTE, 0, 0, FOR)]),
+    Script("CastVote for a member", STAFF, [CastVote(OPEN_VOTE, NEIGHBOUR, 0, FOR)]),
+    Script("RecordRsvp for a member", STAFF, [RecordRsvp(PLANNED, Rsvp.COMING, NEIGHBOUR)]),
     Script("SignMinutes", Role.MAIN, [ShowMinutes(ISSUED), SignMinutes]),
     Script(
         "MergeOrganisations with a voter",
