@@ -120,6 +120,6 @@ SCRIPTS = [
         form="import",
     ),
     Script(
-        "import of a pasted list", Role.ORGANISER, [ImportList(), Paste(_make_list), ConfirmImport]
+        "import of a pasted list", Role.ORGANISER, [ImportList(), Paste(_make_list), *_CONFIRM]
     ),
 ]
