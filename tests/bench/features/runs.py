@@ -109,12 +109,13 @@ async def _run_commands(cluster: Cluster, run: Run) -> None:
 async def _list_scripts(effort: Effort) -> list[Script]:
     """Finding them runs each once, so no later measurement includes the loading of code."""
     if not _scripts:
+        share = slice(None, None, round(1 / effort.share))
         routes = [
             each for each in ALL_FEATURES.routes if re.search(effort.pattern, route_name(each))
         ]
         async with open_cluster(USUAL) as cluster:
             with open_finder(cluster) as finder:
-                found = list(finder.find(routes[:: round(1 / effort.share)]))
+                found = list(finder.find(routes[share]))
         written = [
             *scenarios.SCRIPTS,
             *scenarios.list_long_messages(),
@@ -122,8 +123,8 @@ async def _list_scripts(effort: Effort) -> list[Script]:
             *letters.list_scripts(),
         ]
         _scripts.extend(found)
-        _scripts.extend(each for each in written if re.search(effort.pattern, each.name))
-        _scripts.extend(scenarios.list_long_answers(found))
+        _scripts.extend(each for each in written[share] if re.search(effort.pattern, each.name))
+        _scripts.extend(list(scenarios.list_long_answers(found))[share])
         _scripts.sort(key=lambda script: not script.is_read_only)
         _show_progress(f"found {len(_scripts)} scripts")
     return _scripts
