@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from base64 import b64decode
+from binascii import a2b_base64
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -226,7 +226,7 @@ class EmailReceiver:
         self, email: IncomingEmail, person_id: int, store: Store, *, with_full_text: bool
     ) -> dict[NewFile, bytes]:
         """Return the full text, then the attachments. A duplicate gets the same references."""
-        contents = [(name, b64decode(data)) for name, data in email.attachments]
+        contents = [(name, a2b_base64(data)) for name, data in email.attachments]
         if with_full_text:
             contents.insert(0, ("email.txt", email.text.encode("utf-8-sig")))
         files = {}

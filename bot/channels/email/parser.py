@@ -7,19 +7,18 @@ from base64 import b64encode
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
-from email import message_from_bytes
 from email.errors import HeaderParseError
 from email.message import Message
 from email.utils import getaddresses
 from functools import partial
 from hashlib import sha256
-from itertools import count
 from mimetypes import guess_extension
-from typing import cast
 
 from imap_tools import MailAttachment
 
 from bot.channels.email import body, bounces
+from bot.channels.email.large_files import LargeFiles
+from bot.channels.email.mime_parts import get_placeholder, parse_mime
 from bot.lib import credentials
 from bot.lib.address import EMAIL, Address
 from bot.lib.limited_process import LimitExceededError, run_limited
@@ -28,10 +27,6 @@ from bot.lib.vocabulary.email import AUTO_REPLY_SUBJECT, REPLY_PREFIX
 MAX_EMAIL_BYTES = 30 * 1024 * 1024
 """The size limit of an email, which is enough for an attachment of 20 MB in base64."""
 
-MAX_PARTS = 200
-"""The most MIME parts in an email. It limits nesting too, since every level is a part."""
-
-MAX_HEADER_CHARS = 4000
 BASE_CPU_SECONDS = 3
 """The processor time for parsing an email, which gets one more second for each megabyte."""
 
@@ -116,19 +111,23 @@ async def parse_in_subprocess(content: bytes, *, authserv_id: str) -> IncomingEm
     cpu_seconds = BASE_CPU_SECONDS + len(content) // 1024**2
     parse = partial(parse_email, authserv_id=authserv_id)
     fields = await run_limited(parse, content, cpu_seconds=cpu_seconds)
-    if "text" in fields:
-        return IncomingEmail(**fields)
-    return Bounce(**fields)
+    if "text" not in fields:
+        return Bounce(**fields)
+    put_back = LargeFiles(content).put_back
+    fields["attachments"] = [(name, put_back(data)) for name, data in fields["attachments"]]
+    return IncomingEmail(**fields)
 
 
 def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bounce:
     """Parse an email; raise LimitExceededError for too many parts or an overlong header or text.
 
+    A large attachment is returned as its placeholder; see `LargeFiles`.
+
     Args:
         content: The email as the mailbox stores it.
         authserv_id: The name of our receiving server, or a parent domain of it; "" trusts none.
     """
-    message = _parse_mime(content)
+    message = parse_mime(content)
     address = _read_sender_address(message)
     server = _find_verifying_server(message, _domain(address))
     report = bounces.read_failure_report(message)
@@ -159,14 +158,15 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
     attachment_codes = []
     withheld_names = []
     possible_codes = list(_find_possible_codes(message))
-    for name, file in _read_files(message, except_types=skipped_types):
+    for part, file in _read_files(message, except_types=skipped_types):
+        name = _file_name(part)
         file_text = credentials.read_file_for_search(file)
         codes = credentials.list_possible_codes(file_text)
         possible_codes += codes
         if credentials.quotes_our_email(file_text):
             withheld_names.append(name)
         else:
-            attachments.append((name, b64encode(file).decode()))
+            attachments.append((name, get_placeholder(part) or b64encode(file).decode()))
             attachment_codes.append(codes + credentials.list_possible_tokens(file_text))
 
     return IncomingEmail(
@@ -252,36 +252,6 @@ def _find_calendar_reply(calendars: Sequence[Message]) -> tuple[str, int, str]:
     return "", 0, ""
 
 
-def _parse_mime(content: bytes) -> Message:
-    """Split an email into its parts, applying the limits before any header is interpreted."""
-    part_numbers = count(1)
-
-    class LimitedMessage(Message):
-        def attach(self, payload: Message | str) -> None:
-            if next(part_numbers) > MAX_PARTS:
-                raise LimitExceededError
-            super().attach(payload)
-
-        def set_raw(self, name: str, value: str) -> None:
-            # Other headers are only shortened: long lists of recipients or references are normal.
-            is_decisive = name.lower().startswith(("content-", "from", "authentication-"))
-            if is_decisive and len(value) > MAX_HEADER_CHARS:
-                raise LimitExceededError
-            super().set_raw(name, value[:MAX_HEADER_CHARS])
-
-    message = message_from_bytes(content, LimitedMessage)
-    for part in message.walk():
-        # RFC 2046, 5.2.1 forbids encoding an attached email, but some programs do. Its codes and
-        # links would pass unseen, as one block of base64.
-        is_base64 = body.read_header(part, "Content-Transfer-Encoding").lower() == "base64"
-        if is_base64 and part.get_content_type() == "message/rfc822" and part.is_multipart():
-            [encoded] = cast("list[Message]", part.get_payload())
-            if not encoded.keys():
-                encoded["Content-Transfer-Encoding"] = "base64"
-                part.set_payload([message_from_bytes(body.read_bytes(encoded), LimitedMessage)])
-    return message
-
-
 def _domain(address: str) -> str:
     return address.rpartition("@")[2]
 
@@ -337,8 +307,8 @@ def _file_name(part: Message) -> str:
     return name or f"file{guess_extension(part.get_content_type()) or ''}"
 
 
-def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[str, bytes]]:
-    """Return the name and the content of each file.
+def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[Message, bytes]]:
+    """Return the part and the content of each file.
 
     Inline images come last, so that the logos of a signature cannot displace a document.
     """
@@ -347,7 +317,7 @@ def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[
         if part.get_content_type() in except_types or body.is_text(part):
             continue
         if content := body.read_bytes(part):
-            files.append((_file_name(part), content))
+            files.append((part, content))
     return files
 
 

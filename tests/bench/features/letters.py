@@ -9,6 +9,7 @@ from random import Random
 
 from bot.channels.email import parser
 from bot.channels.email.inbound import MAX_ATTACHMENTS
+from bot.channels.email.mime_parts import MAX_PARTS
 from bot.features.inbox import models as inbox
 from bot.lib.credentials import MAX_POSSIBLE_CODES
 from bot.runtime.file_store import MAX_FILE_BYTES
@@ -50,7 +51,7 @@ LARGEST_LETTER = Letter("the largest attachment", _attach_largest_file)
 def list_scripts() -> Iterator[Script]:
     """Yield the letters of a member who has only email, and of an unknown address."""
     letters = [LARGEST_LETTER]
-    for count in (MAX_ATTACHMENTS, parser.MAX_PARTS - 2):  # the text and the whole are parts too
+    for count in (MAX_ATTACHMENTS, MAX_PARTS - 2):  # the text and the whole are parts too
         letters.append(Letter(f"{count} files of numbers", partial(_attach_codes, count)))
     for length in LENGTHS:
         for each in list_long_texts(length):

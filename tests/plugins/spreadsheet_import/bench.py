@@ -119,7 +119,5 @@ SCRIPTS = [
         [ImportList(), Upload("list.xlsx", _make_workbook), *_CONFIRM],
         form="import",
     ),
-    Script(
-        "import of a pasted list", Role.ORGANISER, [ImportList(), Paste(_make_list), *_CONFIRM]
-    ),
+    Script("import of a pasted list", Role.ORGANISER, [ImportList(), Paste(_make_list), *_CONFIRM]),
 ]

@@ -11,7 +11,7 @@ import pytest
 from pydantic import SecretStr
 
 from bot.app.composition import build_email_receiver
-from bot.channels.email import parser
+from bot.channels.email import mime_parts, parser
 from bot.features.inbox import services
 from bot.lib.pace import parse_pace
 from bot.runtime import file_quota
@@ -390,7 +390,7 @@ async def test_unreadable_emails_are_flagged_and_reported_and_later_mail_arrives
     monkeypatch.setattr(parser, "MAX_EMAIL_BYTES", 20_000)
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
-    await inbox.deliver(make_nested_email(parser.MAX_PARTS + 1))
+    await inbox.deliver(make_nested_email(mime_parts.MAX_PARTS + 1))
     await inbox.deliver(with_file(make_email("Большое"), bytes(20_000)))
     await inbox.deliver(make_email("", subject=ru("rsvp-coming")))
     await poll_inbox(cluster)
