@@ -15,7 +15,6 @@ from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.framework import dates
 from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
-from bot.framework.forms.reading import step_of
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import fit_to_form, open_form_to_read, show_open_form, show_step
 from bot.framework.invitation_links import mask_invitations
@@ -359,10 +358,7 @@ def fill_form(request: Request, inbox_item: InboxItem, callback: callbacks.FillF
     """Open a form with what a message says, and let an edit of it reach the draft."""
     draft = Draft(callback.form_name, callback.form_subject)
     message = RichText(inbox_item.html, inbox_item.files)
-    step = open_form_to_read(request, draft, message, inbox_item.written_at)
-    typed_messages = request.store.typed_messages
-    typed_messages.move_to_draft(request.actor.id, Subject.of(inbox_item), draft, step_of(0))
-    return step
+    return open_form_to_read(request, draft, message, inbox_item.written_at, Subject.of(inbox_item))
 
 
 def _above_open_form(request: Request, receipt: Screen) -> Screen | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
@@ -268,12 +267,7 @@ def _confirm_restart(request: Request, callback: callbacks.RestartForm) -> Confi
 
 @routes.button(callbacks.RestartForm, refresh=show_draft, confirm=_confirm_restart)
 def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
-    """Delete the draft and open the same form with its initial answers, or a new message's."""
-    draft = _get_draft(request, callback)
-    request.store.drafts.delete(request.actor.id, draft)
-    form = request.app.forms[draft.form].form
-    answers = json.loads(draft.answers.get(engine.WAITING_KEY, "{}"))
-    return services.open_form_with_defaults(request, form, draft.subject, answers)
+    return services.start_over(request, _get_draft(request, callback))
 
 
 @routes.button(callbacks.RestoreDraft, refresh=services.show_open_form)

@@ -17,6 +17,7 @@ from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.forms.rehearsal import Outgoing, rehearse, rehearse_consequences
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form, form_object_ids
+from bot.framework.records.models import Subject
 from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, ReplyKind, Screen, Text
 from bot.lib.parsing.datetimes import HourNeededError
@@ -30,6 +31,9 @@ _TRANSITIONS = {
     "form-skip": engine.skip_question,
 }
 """The moves between steps, by the locale key of the button, whose label can also be typed."""
+
+_SOURCE_KEY = "source"
+"""Among the answers under `WAITING_KEY`: the record that holds their chat message."""
 
 
 def load_route(request: Request, draft: Draft) -> FormRoute:
@@ -90,12 +94,17 @@ def open_form_with_defaults(
 
 
 def open_form_to_read(
-    request: Request, draft: Draft, message: RichText, written_at: datetime
+    request: Request,
+    draft: Draft,
+    message: RichText,
+    written_at: datetime,
+    source: Subject | None = None,
 ) -> Screen:
     """Start a form from a message and its files, or ask whether it replaces an earlier draft.
 
     Args:
         draft: Names the form and its subject, and has any answers that were given already.
+        source: The record that holds the chat message. An edit of it will then reach the draft.
 
     Raises:
         Refusal: If the user may not fill in the form, or it reads no messages.
@@ -111,13 +120,33 @@ def open_form_to_read(
     if saved and saved.answers.get(reading.TEXTS_KEY) == texts:  # as after a double tap
         draft = saved
     elif saved and saved.has_changes:
-        waiting = {**saved.answers, engine.WAITING_KEY: json.dumps(draft.answers)}
+        answers = engine.merge(draft.answers, {_SOURCE_KEY: source.key if source else None})
+        waiting = {**saved.answers, engine.WAITING_KEY: json.dumps(answers)}
         saved = replace(saved, answers=waiting)
         request.store.drafts.save(request.actor.id, saved, request.now, is_open=False)
         return views.saved_draft_screen(form, saved).marked(route.marker(request)).as_note()
     else:
         draft = replace(draft, version=_initial_version(request))
-    return save_and_show_step(request, draft).as_note()
+    step = save_and_show_step(request, draft).as_note()
+    if source:
+        request.store.typed_messages.move_to_draft(
+            request.actor.id, source, draft, reading.step_of(0)
+        )
+    return step
+
+
+def start_over(request: Request, draft: Draft) -> Screen:
+    """Delete a draft and open the same form with its initial answers, or a new message's."""
+    request.store.drafts.delete(request.actor.id, draft)
+    answers = json.loads(draft.answers.get(engine.WAITING_KEY, "{}"))
+    source_key = answers.pop(_SOURCE_KEY, "")
+    form = request.app.forms[draft.form].form
+    step = open_form_with_defaults(request, form, draft.subject, answers)
+    if source_key:
+        request.store.typed_messages.move_to_draft(
+            request.actor.id, Subject.from_key(source_key), draft, reading.step_of(0)
+        )
+    return step
 
 
 def prepare_draft(request: Request, form_name: str, subject: int, answers: engine.Answers) -> Draft:
