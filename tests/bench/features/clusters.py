@@ -59,6 +59,9 @@ FIRST_ADDED = DELETED + 1
 """The id of the first organisation that the crawl's cluster lacks."""
 _CRAWLED_PARTICIPANTS = 5
 _MEETING_TABLES = ("meetings", "agenda_items", "ballots")
+_GROWING_TABLES = (*_MEETING_TABLES, "organisations", "people", "listings", "action_items")
+_FIRST_NEW_ID = 10_000
+"""What a script adds to those tables must have the same id at every size."""
 _built: dict[str, Any] = {}
 
 T = TypeVar("T")
@@ -85,6 +88,7 @@ async def open_cluster(size: Size) -> AsyncIterator[Cluster]:
             await cluster.restore_snapshot(crawled.snapshot)
             snapshot = await _build_once(str(size), partial(_grow, cluster, size))
             await cluster.restore_snapshot(snapshot)
+            await _set_next_id(cluster, _FIRST_NEW_ID, *_GROWING_TABLES)
             yield cluster
         finally:
             await cluster.close()
