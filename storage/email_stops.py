@@ -33,6 +33,8 @@ class EmailStopRepository(Repository):
 
     def apply(self, address: str) -> None:
         """Close the identity with this address if it was stopped. Call it for each new address."""
+        if not self._sql.value("find_email_stop_key"):  # nobody has ever stopped the mail
+            return
         for spelling in list_usual_spellings(address):
             self._sql.change("close_stopped_address", address=address, hash=self._hash(spelling))
 

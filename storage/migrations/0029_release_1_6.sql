@@ -296,3 +296,10 @@ CREATE INDEX cards_live ON cards (subject_type, subject_id) WHERE is_live = 1;
 -- =============================================================================
 
 CREATE INDEX organisations_merged ON organisations (merged_into_id) WHERE merged_into_id IS NOT NULL;
+
+-- =============================================================================
+-- The spellings of a mailbox are found without reading everybody's address
+-- =============================================================================
+
+CREATE INDEX identities_by_bare_address
+ON identities (channel, REPLACE(REPLACE(REPLACE(address, '.', ''), '-', ''), '_', ''));

@@ -29,10 +29,10 @@ SELECT p.*, p.signed_in_at IS NOT NULL AS has_signed_in FROM identities i JOIN p
 WHERE i.channel = :channel AND i.address = :value;
 
 -- name: list_similar_email_addresses
--- List the email addresses that match a pattern once their dots, hyphens and underscores are left out: proven ones
--- first, then the oldest.
+-- List the email addresses that sort from :first to :last once their dots, hyphens and underscores are left out: proven
+-- ones first, then the oldest. The expression is that of the index identities_by_bare_address.
 SELECT address FROM identities
-WHERE channel = 'email' AND REPLACE(REPLACE(REPLACE(address, '.', ''), '-', ''), '_', '') LIKE :pattern
+WHERE channel = 'email' AND REPLACE(REPLACE(REPLACE(address, '.', ''), '-', ''), '_', '') BETWEEN :first AND :last
 ORDER BY verified_at IS NULL, id;
 
 -- name: count_known_addresses$

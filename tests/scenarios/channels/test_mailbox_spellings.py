@@ -25,6 +25,7 @@ every_pair = pytest.mark.parametrize(
     [
         ("vera.orlova@yandex.ru", "vera-orlova@ya.ru"),
         ("vera.orlova@gmail.com", "veraorlova@googlemail.com"),
+        ("vera+cluster@gmail.com", "ve.ra@gmail.com"),
         ("vera@me.com", "vera@icloud.com"),
     ],
 )

@@ -152,6 +152,12 @@ def test_vote_finds_its_own_rows_without_reading_everybodys(name, key, schema: s
     assert key in "\n".join(query_plan(schema, sql_by_name()[name]))
 
 
+def test_spellings_of_a_mailbox_are_found_without_reading_every_address(schema: sqlite3.Connection):
+    plan = query_plan(schema, sql_by_name()["list_similar_email_addresses"])
+
+    assert "identities_by_bare_address (channel=? AND <expr>>? AND <expr><?)" in plan[0]
+
+
 def test_queries_use_no_sqlite_specific_syntax():
     sqlite_only = r"\b(rowid|OR (IGNORE|REPLACE|ABORT)|datetime\(|strftime|ifnull|GLOB|PRAGMA)\b"
     assert [
