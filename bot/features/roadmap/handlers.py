@@ -391,8 +391,7 @@ def submit_item(request: Request, answers: Answers) -> Screen:
     if not forms.is_list(answers):
         return services.create(request, forms.from_answers(request, answers))
     new_rows = pasted_plan.read_plan(request, answers[forms.TEXT]).new_rows
-    for row in new_rows:
-        services.create(request, row.item)
+    services.create_all(request, [row.item for row in new_rows])
     return show_roadmap(request).prepend(Text.of("roadmap-rows-added", count=len(new_rows)))
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
 
@@ -47,6 +48,13 @@ def create(request: Request, item: ActionItem, *, is_published: bool = True) -> 
     """Save and journal a new item, and return its card. For the arguments, see `add`."""
     item = add(request, item, is_published=is_published)
     return editing.created(request, type_of(request, item), item.id)
+
+
+def create_all(request: Request, items: Iterable[ActionItem]) -> None:
+    """Save and journal new items without drawing their cards."""
+    for item in items:
+        saved = add(request, item)
+        editing.announce_created(request, type_of(request, saved), saved.id)
 
 
 def add(request: Request, item: ActionItem, *, is_published: bool = True) -> ActionItem:

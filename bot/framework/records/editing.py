@@ -97,13 +97,18 @@ def cancel_form(record_type: RecordType[Any]) -> Form:
 
 
 def created(request: Request, record_type: RecordType[Any], record_id: int) -> Screen:
-    """Journal a new record, send its notice to the audience, and return its card."""
-    record = record_type.get(request, record_id)
+    """Do what `announce_created` does, and return the record's card."""
+    return access.show_card(request, announce_created(request, record_type, record_id))
+
+
+def announce_created(request: Request, record_type: RecordType[Any], record_id: int) -> Record:
+    """Journal a new record, send its notice to the audience, and return it."""
+    record: Record = record_type.get(request, record_id)
     request.store.changes.add(Subject.of(record), Action.CREATED, request.actor.id, request.now)
     request.audit(f"{record_type.name} created", **{record_type.name: record_id})
     _share_files(request, record)
     copies.send_notice(request, record)
-    return access.show_card(request, record)
+    return record
 
 
 def get_uncancelled(record_type: RecordType[Any], request: Request, record_id: int) -> Record:

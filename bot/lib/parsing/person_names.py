@@ -292,6 +292,11 @@ def matches_name(mention: str, full_name: str) -> bool:
     return any(len(word) > 1 for word in words)
 
 
+def collect_initials(name: str) -> set[str]:
+    """Return the first letters of a name's words. It has all those of a mention that fits it."""
+    return {word[0] for word in _name_words(name)}
+
+
 def _name_words(name: str) -> list[str]:
     return re.findall(r"[\w-]+", fold_case(name))
 

@@ -2,6 +2,11 @@
 
 from __future__ import annotations
 
+from unittest.mock import Mock
+
+import pytest
+
+from bot.features.roadmap import assignees, handlers
 from tests.support.labels import ru
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER
@@ -46,3 +51,18 @@ async def test_a_lone_line_with_several_dates_is_asked_again_with_the_reason(wor
     await world.presses(ORGANISER, ADD)
     saved = await world.rows("SELECT text FROM action_items ORDER BY id")
     assert saved == [("Сайт и каталог",), ("Буклет",)]
+
+
+async def test_rows_are_compared_with_no_unlike_name_and_get_no_cards(
+    world: World, monkeypatch: pytest.MonkeyPatch
+):
+    await add_voters(world, 2, 3)
+    monkeypatch.setattr(assignees, "matches_name", compare := Mock(wraps=assignees.matches_name))
+    monkeypatch.setattr(handlers, "item_card", draw := Mock(wraps=handlers.item_card))
+
+    await world.says(ORGANISER, "Выставка цехов — 2 июня — Щит\nЭкскурсия — 5 июля — Щит")
+    await world.presses(ORGANISER, ROAD_MAP)
+    await world.presses(ORGANISER, ADD)
+
+    assert await world.rows("SELECT count(*) FROM action_items") == [(2,)]
+    assert (compare.call_count, draw.call_count) == (0, 0)
