@@ -91,7 +91,10 @@ class ListingRepository(Repository):
     def list_by_organisation(self) -> dict[int, list[Listing]]:
         """Map the ids of organisations that have people to their `list_for`."""
         by_organisation: dict[int, list[Listing]] = {}
-        for listing in self._sql.list_of("list_all_listings", _listing_from_row):
+        listings = self._sql.load_once(
+            "all listings", lambda: self._sql.list_of("list_all_listings", _listing_from_row)
+        )
+        for listing in listings:
             by_organisation.setdefault(listing.organisation_id, []).append(listing)
         return by_organisation
 

@@ -119,7 +119,9 @@ class OrganisationRepository(Repository):
 
     def list_all(self) -> list[Organisation]:
         """Return present and former participants by name, without merged and deleted ones."""
-        organisations = self._sql.list_of("list_organisations", organisation_from_row)
+        organisations = self._sql.load_once(
+            "organisations", lambda: self._sql.list_of("list_organisations", organisation_from_row)
+        )
         return sorted(organisations, key=lambda organisation: name_sort_key(organisation.name))
 
     def list_participants(self) -> list[Organisation]:

@@ -35,7 +35,10 @@ class ImportRepository(ImportErasure):
         return self.get(import_id)
 
     def get(self, import_id: int) -> Import:
-        return self._sql.get("get_import", _import_from_row, "import-gone", id=import_id)
+        return self._sql.load_once(
+            ("import", import_id),
+            lambda: self._sql.get("get_import", _import_from_row, "import-gone", id=import_id),
+        )
 
     def find_of_person(self, person_id: int) -> Import | None:
         return self._sql.find("find_import_of_person", _import_from_row, person_id=person_id)

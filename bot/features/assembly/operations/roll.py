@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
+from functools import partial
 from typing import TypeVar
 
 from bot.features.assembly.counting.majorities import quorum_needed
@@ -41,6 +42,15 @@ def list_seats(
       after that. If all those are undone, it is a newcomer again.
     * A closed meeting has the seats that `list_roll` gave when it was closed.
     """
+    load = partial(_load_seats, context, meeting, only_ids)
+    if only_ids is not None:
+        return load()
+    # The caller's meeting may differ from the stored one, so the key has more than its id.
+    values = tuple(getattr(meeting, field.name) for field in fields(Meeting))
+    return list(context.store.load_once(("seats", values, context.now), load))
+
+
+def _load_seats(context: Context, meeting: Meeting, only_ids: Collection[int] | None) -> list[Seat]:
     stored_seats = context.store.seats.list_for(meeting.id, only_ids)
     if meeting.closed_at:
         return stored_seats

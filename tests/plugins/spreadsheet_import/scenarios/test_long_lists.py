@@ -10,6 +10,7 @@ from bot.plugins.spreadsheet_import import rules, services
 from storage.cards import CardRepository
 from tests.plugins.spreadsheet_import.steps import paste_list
 from tests.support.labels import has_text, ru
+from tests.support.statements import count_statements
 from tests.support.steps.people import register_organisers
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -50,3 +51,17 @@ async def test_table_with_run_on_statuses_asks_for_a_file(world: World):
     table = "Название Статус Примечание\nООО Лад участник с мая\nАО Луч пока думает ждём"
     assert has_text(await paste_list(world, table), "import-unreadable-run_on")
     assert world.keyboard(ORGANISER)[0] == [ru("import-send-file")]
+
+
+async def test_import_repeats_no_look_up_of_its_list_or_of_an_address(world: World):
+    await register_organisers(world)
+    rows = [f"{line}, Орлова Вера, vera{number}@ya.ru" for number, line in enumerate(LINES[:3])]
+    await paste_list(world, "\n".join(rows))
+
+    with count_statements() as counts:
+        await world.presses(ORGANISER, ru("import-confirm"))
+
+    assert counts["insert_identity"] == len(rows)
+    assert counts["get_import"] == 1
+    assert counts["close_stopped_address"] == 0
+    assert counts["list_similar_email_addresses"] <= 3 * len(rows)  # to plan, find and add
