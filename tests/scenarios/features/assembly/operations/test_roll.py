@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.features.assembly.callbacks import CastVote
 from bot.features.assembly.models import Member, Rsvp, Seat
 from bot.features.assembly.operations.roll import has_fixed_roll, list_seats, to_seats
@@ -11,6 +13,7 @@ from bot.framework.request import Request
 from tests.support import users
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import name_of
+from tests.support.statements import count_statements
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import person_id
@@ -88,3 +91,17 @@ async def test_without_any_business_the_roll_is_fixed_only_once_the_time_is_over
     assert not await as_organiser(world, lambda request: has_fixed_roll(request, meeting))
     world.clock.tick(minutes=1)
     assert await as_organiser(world, lambda request: has_fixed_roll(request, meeting))
+
+
+async def test_a_roll_is_loaded_once_for_each_state_of_its_meeting(world: World):
+    await samples.add_members(world)
+    meeting = await steps.add_meeting(world, "План")
+
+    def check(request: Request) -> None:
+        with count_statements() as counts:
+            list_seats(request, meeting).clear()
+            assert list_seats(request, meeting)
+        assert counts["list_seats"] == 1
+        assert list_seats(request, replace(meeting, closed_at=request.now)) == []
+
+    await as_organiser(world, check)
