@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
@@ -96,30 +96,28 @@ def _has_letters(row: Mapping[str, Any]) -> bool:
 
 
 def _render(data: _OwnData, texts: Translator, language: Language) -> bytes:
-    sections = []
-    for table, paragraphs in _collect_paragraphs(data, texts).items():
-        heading = texts.to_plain_text(_table_title(texts, table), language)
-        markup = tuple(restore_links(texts.to_html(text, language)) for text in paragraphs)
-        sections.append(PageSection(heading, markup))
+    paragraphs: dict[str, list[str]] = {}
+    for table, text in _list_paragraphs(data, texts):
+        paragraphs.setdefault(table, []).append(restore_links(texts.to_html(text, language)))
+    sections = [
+        PageSection(texts.to_plain_text(_table_title(texts, table), language), tuple(markup))
+        for table, markup in paragraphs.items()
+    ]
     title = texts.to_plain_text(Text("data-title"), language)
     return render_html_page(title, sections, language=language).encode()
 
 
-def _collect_paragraphs(data: _OwnData, texts: Translator) -> dict[str, list[Text]]:
-    """Return the printed rows by table, and under "others" the counts of all the rest."""
-    paragraphs: dict[str, list[Text]] = {}
+def _list_paragraphs(data: _OwnData, texts: Translator) -> Iterator[tuple[str, Text]]:
+    """Yield each printed row with its table, and under "others" the counts of all the rest."""
     counts = data.counts.copy()
     for table, row in data.rows:
         if lines := _describe(data, texts, table, row):
-            paragraphs.setdefault(table, []).append(Text.of("lines", lines=lines))
+            yield table, Text.of("lines", lines=lines)
         else:
             counts[table] += 1
-    paragraphs["others"] = [
-        Text.of("data-line", label=_table_title(texts, table), value=count)
-        for table, count in counts.items()
-        if count
-    ]
-    return paragraphs
+    for table, count in counts.items():
+        if count:
+            yield "others", Text.of("data-line", label=_table_title(texts, table), value=count)
 
 
 def _table_title(texts: Translator, table: str) -> Text:
