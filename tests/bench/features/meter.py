@@ -30,16 +30,24 @@ class Cost:
     hold_seconds: float = 0
     """The processor time of the longest transaction on the writing thread."""
     megabytes: float = 0
-    """How far resident memory rose at its peak, with all that of the largest child process."""
+    """How far resident memory rose at its peak, with the whole peak of a child that ran then."""
     waited_seconds: float = 0
     """The time by the clock."""
+
+
+@dataclass
+class _ChildCall:
+    child: ChildProcess
+    cost: Cost
+    parent_peak: float
+    """The most megabytes of this process until the call returned."""
 
 
 @contextmanager
 def measure(database: Database) -> Iterator[Cost]:
     """Yield a cost that is filled in when the block ends."""
     cost = Cost()
-    children: list[Cost] = []
+    calls: list[_ChildCall] = []
     run_transaction, call_child = database._run_transaction, ChildProcess.call
 
     def run_timed(work: Callable[[], object]) -> object:
@@ -51,8 +59,10 @@ def measure(database: Database) -> Iterator[Cost]:
 
     def call_watched(child: ChildProcess, *arguments: object, **options: object) -> object:
         with _watch(child.process.pid) as child_cost:
-            children.append(child_cost)
-            return call_child(child, *arguments, **options)
+            try:
+                return call_child(child, *arguments, **options)
+            finally:
+                calls.append(_ChildCall(child, child_cost, resident_megabytes("self", "VmHWM")))
 
     with (
         patch.object(database, "_run_transaction", run_timed),
@@ -64,9 +74,13 @@ def measure(database: Database) -> Iterator[Cost]:
         busy_before, started_at = time.process_time(), time.perf_counter()
         yield cost
         cost.waited_seconds = time.perf_counter() - started_at
-        cost.seconds = time.process_time() - busy_before + sum(each.seconds for each in children)
-        cost.megabytes = resident_megabytes("self", "VmHWM") - idle_megabytes
-        cost.megabytes += max((each.megabytes for each in children), default=0)
+        cost.seconds = time.process_time() - busy_before + sum(each.cost.seconds for each in calls)
+        own_peak = resident_megabytes("self", "VmHWM")
+        peaks = [own_peak]
+        for call in calls:
+            has_ended = call.child.process.poll() is not None
+            peaks.append(call.cost.megabytes + (call.parent_peak if has_ended else own_peak))
+        cost.megabytes = max(peaks) - idle_megabytes
 
 
 @contextmanager
