@@ -398,6 +398,7 @@ def _number_symbols(language: Language) -> dict[int, str]:
     return {ord(","): get_group_symbol(language), ord("."): get_decimal_symbol(language)}
 
 
+@cache
 def _default_locales_dir() -> Path:
     """Return the folder inside an installed package, or else that of the source checkout."""
     packaged = Path(__file__).parent.parent / "_locales"
