@@ -6,9 +6,9 @@ import json
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import asdict, astuple, replace
+from dataclasses import asdict, astuple, dataclass, replace
 from datetime import datetime
-from functools import partial
+from functools import cached_property, partial
 from operator import itemgetter
 from typing import Any
 
@@ -29,7 +29,14 @@ from bot.features.assembly.models import (
 from bot.framework.records.models import SearchEntry, Void
 from bot.lib.parsing.text_folding import pad_numbers
 from bot.lib.refusal import Refusal
-from storage.sql import Repository, from_micros, from_optional_micros, from_row, to_json_rows
+from storage.sql import (
+    Repository,
+    from_micros,
+    from_optional_micros,
+    from_row,
+    sort_by_name,
+    to_json_rows,
+)
 
 _CHARS_PER_SECRET_VOTE = 44
 """The length to which the row of a secret ballot is padded, for each vote in it.
@@ -240,6 +247,21 @@ def _to_roll_entry(row: Any) -> RollEntry:  # noqa: ANN401 - untyped database ro
     return from_row(RollEntry, row, representative_ids=ids)
 
 
+@dataclass(frozen=True)
+class StoredBox:
+    """A ballot's rows. Comparing two of these is much quicker than building their boxes."""
+
+    roll_rows: list[Any]
+    vote_rows: list[Any]
+    secret_choices: dict[str, str]
+
+    @cached_property
+    def box(self) -> BallotBox:
+        roll = tuple(map(_to_roll_entry, sort_by_name(self.roll_rows)))
+        votes = [from_row(Vote, row) for row in self.vote_rows]
+        return BallotBox(roll, {vote.organisation_id: vote for vote in votes}, self.secret_choices)
+
+
 class VoteRepository(Repository):
     """Rolls and votes.
 
@@ -248,15 +270,17 @@ class VoteRepository(Repository):
 
     def load_box(self, ballot: Ballot) -> BallotBox:
         """Return a ballot's whole roll, its votes and, if it is secret, the anonymous choices."""
+        return self.load_stored_box(ballot).box
+
+    def load_stored_box(self, ballot: Ballot) -> StoredBox:
         key = ("ballot box", ballot.id, ballot.is_secret)
         return self._sql.load_once(key, partial(self._read_box, ballot))
 
-    def _read_box(self, ballot: Ballot) -> BallotBox:
-        votes = self._sql.list_of("list_votes", Vote, ballot_id=ballot.id)
-        votes_by_organisation = {vote.organisation_id: vote for vote in votes}
-        roll = tuple(self.list_roll(ballot.id))
+    def _read_box(self, ballot: Ballot) -> StoredBox:
+        vote_rows = self._sql.all("list_votes", ballot_id=ballot.id)
+        roll_rows = self._sql.all("list_ballot_roll", ballot_id=ballot.id)
         secret_choices = self._load_secret_choices(ballot.id) if ballot.is_secret else {}
-        return BallotBox(roll, votes_by_organisation, secret_choices)
+        return StoredBox(roll_rows, vote_rows, secret_choices)
 
     def load_part(self, ballot_id: int, ids: Collection[int], person_id: int = 0) -> BallotBox:
         """Return a box with only these organisations, and the other votes that a person cast.

@@ -133,8 +133,7 @@ class Sql:
 
     def list_by_name(self, name: str, convert: RowConverter[T], /, **params: object) -> list[T]:
         """Like `list_of`, sorted by the column "name" with numbers by value, unlike in SQL."""
-        rows = sorted(self.all(name, **params), key=lambda row: pad_numbers(row["name"]))
-        return list(map(_to_function(convert), rows))
+        return list(map(_to_function(convert), sort_by_name(self.all(name, **params))))
 
     def value(self, name: str, /, **params: object) -> Any:  # noqa: ANN401 - the type depends on the query
         """Run the named query and return the first column of its first row, or None."""
@@ -179,6 +178,11 @@ class Sql:
                 self._connection.execute("RELEASE undoable")
             raise
         self._connection.execute("RELEASE undoable")
+
+
+def sort_by_name(rows: Iterable[Any]) -> list[Any]:
+    """Sort rows by the column "name", with numbers by value."""
+    return sorted(rows, key=lambda row: pad_numbers(row["name"]))
 
 
 def _to_function(convert: RowConverter[T]) -> Callable[[sqlite3.Row], T]:

@@ -10,7 +10,8 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import wraps
+from functools import cached_property, wraps
+from typing import TYPE_CHECKING
 
 from bot.features.assembly.ballot_words import show_title, show_wording
 from bot.features.assembly.callbacks import EnterPaperCount
@@ -34,6 +35,9 @@ from bot.framework.request import Request
 from bot.framework.screen import Button, Closing, Heading, Marker, Screen, Text, lines
 from bot.lib.refusal import Refusal
 
+if TYPE_CHECKING:
+    from storage.ballots import StoredBox
+
 
 @dataclass(frozen=True)
 class Question:
@@ -53,9 +57,18 @@ _USUAL_QUESTION = Question(Text("correction-question"), Text("correction-yes"))
 
 @dataclass(frozen=True)
 class _Count:
+    """A ballot at one moment. It is counted only on demand, as most changes leave it alone."""
+
     ballot: Ballot
-    box: BallotBox
-    outcome: Outcome
+    stored: StoredBox
+
+    @property
+    def box(self) -> BallotBox:
+        return self.stored.box
+
+    @cached_property
+    def outcome(self) -> Outcome:
+        return rules.count_box(self.ballot, self.box)
 
     @property
     def surplus_papers(self) -> int:
@@ -100,6 +113,7 @@ def changing_facts(
     after = _read_facts(request, meeting_id)
 
     pairs = [(old, _count(request, id_, after)) for id_, old in before.counts.items()]
+    pairs = [(old, new) for old, new in pairs if old != new]
     for old, new in pairs:
         _check_is_possible(request, old, new, question)
     consequences = _describe_ballots(
@@ -147,8 +161,7 @@ def _read_facts(request: Request, meeting_id: int) -> _Facts:
 
 
 def _load_count(request: Request, ballot: Ballot) -> _Count:
-    box = request.store.votes.load_box(ballot)
-    return _Count(ballot, box, rules.count_box(ballot, box))
+    return _Count(ballot, request.store.votes.load_stored_box(ballot))
 
 
 def _count(request: Request, ballot_id: int, facts: _Facts) -> _Count:
