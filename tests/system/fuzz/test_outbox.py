@@ -55,6 +55,7 @@ class CrashingDatabase:
         self._database = database
         self._crashes = crashes
         self.read = database.read
+        self.jobs_lock = database.jobs_lock
 
     async def transaction(self, unit: Callable[[Store], T], **options: bool) -> T:
         def crashing_unit(store: Store) -> T:
