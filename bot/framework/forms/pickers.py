@@ -22,11 +22,13 @@ from bot.framework.forms.engine import (
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Closing, Row, Screen, Table, Text, screen
+from bot.lib.parsing.text import shorten_line
 from bot.lib.parsing.text_folding import contains_words, fold_case
 from bot.lib.refusal import Refusal
 
 MAX_FITTING_SHOWN = 4
 MAX_NAMES_SHOWN = 30
+_MAX_QUOTED_CHARS = 200
 
 
 def list_options(context: Context, question: Question, subject: int) -> Mapping[int, str]:
@@ -173,12 +175,10 @@ def match_typed(
 
     named_ids: list[int] = []
     fitting_ids: list[int] = []
-    for name in names:
-        if not name.strip():
-            continue
+    for name in dict.fromkeys(filter(None, map(str.strip, names))):
         ids = find_options(options, name)
         if not ids:
-            raise Refusal("pick-not-found", words=name.strip())
+            raise Refusal("pick-not-found", words=shorten_line(name, _MAX_QUOTED_CHARS))
         if len(ids) == 1:
             named_ids += ids
         else:

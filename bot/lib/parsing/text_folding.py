@@ -112,9 +112,13 @@ def contains_words(text: str, words: str) -> bool:
     Quotation marks do not count, since a keyboard lacks those in which names are written.
     """
     folded = _QUOTES.sub("", fold_spelling(text))
+    return all(word in folded for word in _fold_typed(words))
+
+
+@lru_cache(maxsize=1)  # every item of a list is compared with the same words
+def _fold_typed(words: str) -> frozenset[str]:
     typed = fold_spelling(words)
-    wanted = _QUOTES.sub("", typed).split() or typed.split()
-    return all(word in folded for word in wanted)
+    return frozenset(_QUOTES.sub("", typed).split() or typed.split())
 
 
 def spell_roughly(name: str) -> str:
