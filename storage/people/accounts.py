@@ -115,9 +115,8 @@ class AccountRepository(Repository):
                 self.delete_codes_sent_to(row["email"])
         self._sql.change("delete_account_messages_to", **address._asdict())
 
-    def find_email_of_code(self, code_hash: str) -> str | None:
-        email: str | None = self._sql.value("find_sign_in_code_email", code_hash=code_hash)
-        return email
+    def list_emails_by_code_hash(self) -> dict[str, str]:
+        return {row["code_hash"]: row["email"] for row in self._sql.all("list_sign_in_codes")}
 
     def delete_code(self, code_hash: str) -> None:
         self._sql.change("delete_sign_in_code", code_hash=code_hash)

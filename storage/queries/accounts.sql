@@ -52,9 +52,10 @@ DELETE FROM sign_in_codes WHERE email = :email;
 -- Full scan: the table holds only recent codes.
 SELECT DISTINCT email FROM sign_in_codes ORDER BY email;
 
--- name: find_sign_in_code_email$
--- Return the address that a code proves; no row if there is no such code.
-SELECT email FROM sign_in_codes WHERE code_hash = :code_hash;
+-- name: list_sign_in_codes
+-- List each code's hash with the address that it proves.
+-- Full scan: the table holds only recent codes, and an email may have thousands of numbers to compare.
+SELECT code_hash, email FROM sign_in_codes;
 
 -- name: delete_sign_in_code!
 -- Delete one code, because it came back quoted in an email or was never sent.

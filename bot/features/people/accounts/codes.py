@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hmac
 import secrets
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 
 from bot.features.people.accounts import rules
 from bot.features.people.staff import links
@@ -60,18 +60,18 @@ def has_just_entered_code(context: Context, requester: str) -> bool:
 
 
 def revoke_codes(
-    context: Context, texts: Iterable[str], *, only_sent_to: Collection[str] | None = None
+    context: Context, texts: Collection[str], *, only_sent_to: Collection[str] | None = None
 ) -> list[str]:
     """Cancel and return those of these texts that are codes: somebody else can now read them.
 
     With `only_sent_to`, the codes of all other mailboxes stay valid.
     """
     accounts = context.store.accounts
+    emails_by_hash = accounts.list_emails_by_code_hash() if texts else {}
     revoked = []
-    for text in texts:
-        digits = "".join(character for character in text if character.isdigit())
-        code_hash = _hash_code(context, digits)
-        email = accounts.find_email_of_code(code_hash)
+    for text in texts if emails_by_hash else ():
+        code_hash = _hash_code(context, "".join(filter(str.isdigit, text)))
+        email = emails_by_hash.get(code_hash)
         if email is None:
             continue
         if only_sent_to is None or any(is_same_mailbox(email, other) for other in only_sent_to):
