@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import cache
 
 from bot.lib.parsing.text import join_filled, normalise_text
 from bot.lib.parsing.text_folding import fold_case, fold_words, spell_roughly
@@ -267,13 +268,21 @@ def contains_name(text: str, names: Iterable[str]) -> bool:
     «орлова» is in «спросить Орлову» and in "orlova@example.org", but not in «Орловский завод».
     Nor is it in «Орлов», since no case takes a name's ending away. Initials do not count.
     """
+    return bool(filter_naming([text], names))
+
+
+def filter_naming(texts: Iterable[str], names: Iterable[str]) -> set[str]:
+    """Return those of the texts for which `contains_name` is true."""
     spellings = {spell_roughly(name) for name in names if len(name) > 1}
     stems = {_CASE_ENDING.sub("", name) for name in spellings}
-    for word in map(spell_roughly, fold_words(text)):
+
+    @cache
+    def is_name(folded_word: str) -> bool:
+        word = spell_roughly(folded_word)
         stem = _CASE_ENDING.sub("", word)
-        if word in spellings or (stem != word and stem in stems):
-            return True
-    return False
+        return word in spellings or (stem != word and stem in stems)
+
+    return {text for text in texts if any(map(is_name, fold_words(text)))}
 
 
 def matches_name(mention: str, full_name: str) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from functools import cache, cached_property
 
@@ -15,7 +15,7 @@ from bot.lib.parsing.contact_search import (
     list_keys,
     remove_contacts,
 )
-from bot.lib.parsing.person_names import contains_name, list_surnames
+from bot.lib.parsing.person_names import filter_naming, list_surnames
 
 _NAME_COLUMNS = {"short_name", "full_name"}
 """An organisation must keep its names, so staff judge those."""
@@ -69,7 +69,7 @@ class Traces:
             return None
         return rest
 
-    def list_findings(self, texts: Iterable[StoredText]) -> set[Finding]:
+    def list_findings(self, texts: Sequence[StoredText]) -> set[Finding]:
         """Return what staff must judge in the texts that the erasure has left.
 
         That is the person's surname and contacts anywhere and, in the records of their
@@ -79,13 +79,12 @@ class Traces:
         surnames = {surname for name in names for surname in list_surnames(name)}
 
         split = cache(lambda text: set(list_fragments(text)))
-        judged: set[str] = set()
-        pointing: set[str] = set()
+        all_fragments = set().union(*(split(stored.text) for stored in texts))
+        pointing = filter_naming(all_fragments, surnames)
+        pointing |= {each for each in all_fragments if self._has_own_contact(each)}
         findings = set()
         for stored in texts:
             fragments = split(stored.text)
-            pointing |= self._filter_pointing(fragments - judged, surnames)
-            judged |= fragments
             found = fragments & pointing
             if not self.organisation_ids.isdisjoint(stored.party_ids):
                 found.update(filter(self._is_unknown_contact, fragments))
@@ -94,14 +93,12 @@ class Traces:
             findings |= {Finding(stored.subject, self.fingerprint(words)) for words in found}
         return findings
 
-    def _filter_pointing(self, fragments: set[str], surnames: set[str]) -> set[str]:
-        """Return the fragments that have one of the surnames, or a contact of the person."""
-        found = {each for each in fragments if self.remove_from(each) != each}
-        if fragments and contains_name(" ".join(fragments), surnames):  # few texts have one
-            found |= {each for each in fragments if contains_name(each, surnames)}
-        return found
+    def _has_own_contact(self, fragment: str) -> bool:
+        return not fragment.isalpha() and self.remove_from(fragment) != fragment
 
     def _is_unknown_contact(self, fragment: str) -> bool:
+        if fragment.isalpha():
+            return False
         return has_contact(remove_contacts(fragment, self.listed_keys.__contains__))
 
 
