@@ -116,7 +116,8 @@ class AccountRepository(Repository):
         self._sql.change("delete_account_messages_to", **address._asdict())
 
     def list_emails_by_code_hash(self) -> dict[str, str]:
-        return {row["code_hash"]: row["email"] for row in self._sql.all("list_sign_in_codes")}
+        rows = self._sql.all("list_all_sign_in_codes")
+        return {row["code_hash"]: row["email"] for row in rows}
 
     def delete_code(self, code_hash: str) -> None:
         self._sql.change("delete_sign_in_code", code_hash=code_hash)

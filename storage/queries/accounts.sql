@@ -52,7 +52,7 @@ DELETE FROM sign_in_codes WHERE email = :email;
 -- Full scan: the table holds only recent codes.
 SELECT DISTINCT email FROM sign_in_codes ORDER BY email;
 
--- name: list_sign_in_codes
+-- name: list_all_sign_in_codes
 -- List each code's hash with the address that it proves.
 -- Full scan: the table holds only recent codes, and an email may have thousands of numbers to compare.
 SELECT code_hash, email FROM sign_in_codes;
