@@ -14,6 +14,7 @@ from tempfile import TemporaryDirectory
 
 from structlog.testing import capture_logs
 
+from bot.features.meetings.agenda.parser import MAX_AGENDA_ITEMS
 from tests.bench.effort import Effort
 from tests.bench.fallbacks import check_no_fallback
 from tests.bench.features import console, letters, scenarios
@@ -86,7 +87,7 @@ _scripts: list[Script] = []
 async def run_size(size: Size, effort: Effort) -> Run:
     """Return the run at this size, and make it if this process has none."""
     if size not in RUNS:
-        scripts = await _list_scripts(effort)
+        scripts = [each for each in await _list_scripts(effort) if _is_possible(each, size)]
         run = Run(size, await measure_press())
         async with open_cluster(size) as cluster:
             await play_all(cluster, scripts, run)
@@ -95,6 +96,11 @@ async def run_size(size: Size, effort: Effort) -> Run:
                 await _run_commands(cluster, run)
         RUNS[size] = run
     return RUNS[size]
+
+
+def _is_possible(script: Script, size: Size) -> bool:
+    """Return False for adding an item to an agenda that is already over the product's limit."""
+    return size.items < MAX_AGENDA_ITEMS or "NewAgendaItem" not in script.name
 
 
 async def _run_commands(cluster: Cluster, run: Run) -> None:
