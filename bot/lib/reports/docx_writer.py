@@ -19,6 +19,7 @@ from docx.document import Document as DocxFile
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
+from docx.oxml.table import CT_Tbl
 from docx.oxml.text.paragraph import CT_P
 from docx.shared import Emu, Mm, Pt
 from docx.table import Table as DocxTable
@@ -224,7 +225,10 @@ def _add_table(file: DocxFile, block: Table, *, keep_with_next: bool) -> None:
     """Add a table; with `keep_with_next`, its last row is on the same page as what follows."""
     visible = block.visible_column_indexes()
     total_width = sum(block.columns[index].relative_width for index in visible)
-    table = file.add_table(1, 0, "Table Grid")
+    element = CT_Tbl.new_tbl(1, 0, TEXT_WIDTH)
+    _append(file, element)
+    table = DocxTable(element, file)
+    table.style = "Table Grid"
     table.autofit = False
     for index in visible:
         table.add_column(Mm(TEXT_WIDTH.mm * block.columns[index].relative_width / total_width))
