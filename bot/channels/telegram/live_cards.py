@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections import ChainMap
+from collections.abc import Awaitable, Callable, Coroutine
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import cache, partial
+from typing import Any
 
 import structlog
 
@@ -35,6 +38,8 @@ SHUTDOWN_TIMEOUT_SECONDS = 3.0
 
 log = structlog.get_logger("veche.live_cards")
 
+_Parts = list[ChatCard]
+"""The messages of one text."""
 _Draw = Callable[[], Awaitable[dict[int, RenderedScreen]]]
 """Draws the messages of one text, and returns their contents by card id."""
 
@@ -73,7 +78,7 @@ class LiveCardUpdater(SleepingWorker):
         self._sender = sender
         self._rate_limiter = rate_limiter
         self.edit_locks = EditLocks()
-        self._read_as = dispatcher.read_as
+        self._read_as_each = dispatcher.read_as_each
         self._up_to_date_in: dict[int, _ClusterState] = {}
         self._checked_at: dict[int, datetime] = {}
         self._refresh_tasks: dict[int, asyncio.Task[None]] = {}
@@ -126,8 +131,7 @@ class LiveCardUpdater(SleepingWorker):
         for card in cards_to_check:
             if card.id not in busy_ids and self._is_due(card, now):
                 due_by_text.setdefault(card.identify_text(), []).append(card)
-        for parts in due_by_text.values():
-            self._start_refreshing(parts, now, state)
+        self._start_refreshing(list(due_by_text.values()), now, state)
         if is_any_stale:
             return now
         if not cards:
@@ -135,19 +139,36 @@ class LiveCardUpdater(SleepingWorker):
         check_times = [self._last_seen_at(card) + REFRESH_INTERVAL for card in cards_to_check]
         return earliest(state.minute + CLOCK_STEP, *check_times)
 
-    def _start_refreshing(self, parts: list[ChatCard], now: datetime, state: _ClusterState) -> None:
-        """Refresh the messages of one text, which is drawn once for them all."""
-        reader = Sender(telegram_address(parts[0].telegram_id), name="")
+    def _start_refreshing(self, texts: list[_Parts], now: datetime, state: _ClusterState) -> None:
+        """Refresh the messages of these texts. Those that can be edited at once share one read."""
+        ready = [each for each in texts if not self._rate_limiter.edit_delay(each[0].telegram_id)]
+        draw_ready = _start_once(partial(self._draw, ready))
 
-        def draw_parts(request: Request) -> dict[int, RenderedScreen]:
+        async def draw_text(parts: _Parts) -> dict[int, RenderedScreen]:
+            if parts in ready:
+                with suppress(Exception):  # drawing it alone shows whether the error is its own
+                    return await asyncio.shield(draw_ready())
+            return await self._draw([parts])
+
+        for parts in texts:
+            draw = _start_once(partial(draw_text, parts))
+            for card in parts:
+                self._checked_at[card.id] = now
+                task = asyncio.create_task(self._refresh_or_close(card, draw, now, state))
+                self._refresh_tasks[card.id] = task
+                task.add_done_callback(partial(self._on_refresh_done, card))
+
+    async def _draw(self, texts: list[_Parts]) -> dict[int, RenderedScreen]:
+        """Return the contents of the messages by card id. Each text is drawn once for its parts."""
+
+        def draw_parts(parts: _Parts, request: Request) -> dict[int, RenderedScreen]:
             return {card.id: draw_card(request, card) for card in parts}
 
-        draw = cache(lambda: asyncio.create_task(self._read_as(reader, draw_parts)))
-        for card in parts:
-            self._checked_at[card.id] = now
-            task = asyncio.create_task(self._refresh_or_close(card, draw, now, state))
-            self._refresh_tasks[card.id] = task
-            task.add_done_callback(partial(self._on_refresh_done, card))
+        units = [
+            (Sender(telegram_address(parts[0].telegram_id), name=""), partial(draw_parts, parts))
+            for parts in texts
+        ]
+        return dict(ChainMap(*await self._read_as_each(units)))
 
     def _last_seen_at(self, card: ChatCard) -> datetime:
         return max(card.shown_at, self._checked_at.get(card.id, card.shown_at))
@@ -241,3 +262,8 @@ class LiveCardUpdater(SleepingWorker):
     async def _shut_down(self) -> None:
         """Wait briefly for running edits, then cancel them."""
         await finish_or_cancel(self._refresh_tasks.values(), SHUTDOWN_TIMEOUT_SECONDS)
+
+
+def _start_once(draw: Callable[[], Coroutine[Any, Any, dict[int, RenderedScreen]]]) -> _Draw:
+    """Return a function whose first call starts the drawing, and whose later ones join it."""
+    return cache(lambda: asyncio.create_task(draw()))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
@@ -411,6 +411,15 @@ class Dispatcher:
         return await self._database.read(
             lambda store: unit(self._build_request(store, sender, self._now()))
         )
+
+    async def read_as_each(self, units: Sequence[tuple[Sender, Callable[[Request], T]]]) -> list[T]:
+        """Like `read_as` for several people, on one snapshot: what they share is loaded once."""
+
+        def read(store: Store) -> list[T]:
+            now = self._now()
+            return [unit(self._build_request(store, sender, now)) for sender, unit in units]
+
+        return await self._database.read(read)
 
     async def rehearse_as(self, sender: Sender, unit: Callable[[Request], T]) -> T:
         """Like `read_as`, for a unit that shows a review, and so writes what it then rolls back.

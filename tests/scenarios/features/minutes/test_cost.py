@@ -13,6 +13,8 @@ from bot.features.minutes.forms import ISSUE_FORM
 from bot.framework import i18n
 from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.records.editing import cancel_record
+from bot.framework.records.models import Subject
+from bot.runtime.inbound import cards
 from tests.support.labels import ru
 from tests.support.samples.minutes import CHAIR, IDS, add_members, hold_meeting, vote_by_hands
 from tests.support.statements import count_statements
@@ -112,3 +114,14 @@ async def test_cancelling_a_meeting_reads_each_ballots_votes_twice(
     assert counts["list_votes"] <= 2 * ITEMS
     cancelled = await as_organiser(world, lambda r: r.store.ballots.list_for_meeting(meeting.id))
     assert [ballot.cancel_reason for ballot in cancelled] == ["Ошибка"] * ITEMS
+
+
+async def test_the_notices_of_several_readers_are_redrawn_from_one_load(
+    world: World, meeting: Meeting
+) -> None:
+    await issue_minutes(world, meeting)
+    with count_statements() as counts, patch.object(cards, "_render", wraps=cards._render) as draw:
+        await as_organiser(world, lambda r: r.redraw_cards(Subject("minutes", meeting.id)))
+        await world.settle()
+
+    assert counts["find_latest_minutes"] < draw.call_count
