@@ -7,7 +7,8 @@ sign of an organisation is enough, unless the words are plainly those of a subhe
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import filterfalse
 
 from bot.lib.parsing.legal_forms import find_legal_form
@@ -69,6 +70,26 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
     if len(bare) > len(names - bare - doubtful) + len(detailed):
         return doubtful
     return doubtful | (bare - with_other_cells)
+
+
+def with_unknown_subheadings(entries: Sequence[Entry]) -> Iterator[Entry]:
+    """Give the rows under a phrase such as "Friends of the cluster" that phrase for a status.
+
+    The preview then asks whether they vote. A single word, and a known branch such as "Research
+    institutes", say nothing about that.
+    """
+    doubtful = find_doubtful_names([each for each in entries if "short_name" in each.values])
+    phrase = ""
+    for entry in entries:
+        name = entry.values.get("short_name", "")
+        if name in doubtful:
+            is_known = _SUBHEADING.match(name) or _COURTESY.match(name)
+            phrase = "" if is_known or " " not in name else name
+            yield entry
+        elif phrase and not (entry.status_words or "status" in entry.values):
+            yield replace(entry, status_words=phrase)
+        else:
+            yield entry
 
 
 def may_list_other_things(parsed: ParsedList, names: Sequence[str]) -> bool:

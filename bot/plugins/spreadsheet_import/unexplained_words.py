@@ -15,7 +15,13 @@ from bot.lib.parsing.name_ends import AFTER_WHOLE_NAME, ASIDE, OUTSIDE_QUOTES
 from bot.lib.parsing.organisation_lines import is_surely_person
 from bot.lib.parsing.person_names import JOB_TITLE, is_given_name
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
-from bot.lib.vocabulary.organisations import BRANCH, NAMED_AFTER, ORGANISATION_WORDS, STREET
+from bot.lib.vocabulary.organisations import (
+    BRANCH,
+    COMMON_FORM_ABBREVIATIONS,
+    NAMED_AFTER,
+    ORGANISATION_WORDS,
+    STREET,
+)
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, excerpt
 from bot.plugins.spreadsheet_import.models import Entry, NoteKind
 from bot.plugins.spreadsheet_import.pasted import MISTYPED_CONTACT
@@ -43,6 +49,12 @@ _UNQUOTED_NAME = re.compile(
     rf"(?<!{ADJECTIVE_ENDING}|{OTHER_ADJECTIVE_ENDINGS}) (?!{BRANCH}|{NAMED_AFTER}){_LOWER}(.+)"
 )
 """Matches «ООО Бета ждёт решения», but not «ООО Сибирские приборы» or «ООО Центр оптики»."""
+_COMMON_FORMS = "|".join(sorted(COMMON_FORM_ABBREVIATIONS)).upper()
+_BEFORE_NAME = re.compile(
+    rf"(?!(?i:{BRANCH}))([^«\"]{{3,100}}?)"
+    rf"(?: (?=(?:{_COMMON_FORMS}) \S)|(?<=member) (?={_CAPITAL}))"
+)
+"""Matches the first words of «Ушедшее ООО «Лад»» and "Former member Acme Ltd"."""
 _ENGLISH_STATE = re.compile(ENGLISH_STATE, re.IGNORECASE)
 _STREET = re.compile(rf"\b(?:{STREET})\b", re.IGNORECASE)
 _WORD = re.compile(r"[^\W\d_]{3}")
@@ -64,6 +76,9 @@ def _list_doubtful_values(entry: Entry) -> list[str]:
     unquoted = _UNQUOTED_NAME.fullmatch(name)
     if not texts and unquoted and is_abbreviation(unquoted[1]):
         texts.append(unquoted[2])
+    before = _BEFORE_NAME.match(name)
+    if before and not shapes.looks_like_organisation(before[1]):
+        texts.append(before[1])
     person = entry.values.get("name", "")
     position = entry.values.get("position", "")
     has_title = JOB_TITLE.search(position) if person else JOB_TITLE.match(position)

@@ -156,7 +156,10 @@ def test_a_legal_form_after_a_comma_belongs_to_the_name(form: str) -> None:
 )
 def test_a_subheading_or_signature_is_counted_and_does_not_vote(line: str) -> None:
     plan = to_plan(paste(f"ООО «Лад» — {KIM}\n{line}\nООО «Юг» — {LI}"))
-    assert voters(plan) == ["ООО «Лад»", "ООО «Юг»"]
+    asked_names = [name for question in plan.unanswered_statuses for name in question.names]
+    is_unknown = line in {"Медицинские расходные материалы", "Service Providers"}
+    assert asked_names == (["ООО «Юг»"] if is_unknown else [])
+    assert voters(plan) + asked_names == ["ООО «Лад»", "ООО «Юг»"]
     assert [note.key for _, note in plan.unread_rows] == [NoteKind.DOUBTFUL]
 
 

@@ -217,6 +217,10 @@ def test_a_first_name_of_two_headings_is_no_header() -> None:
         f"Потенциальные участники\n{YUG}",
         "Still thinking:\nBeta Ltd",
         f"Резерв\n{YUG}",
+        f"Думают о вступлении\n{YUG}",
+        "Friends Of The Cluster\nBeta Ltd",
+        f"Приглашённое {YUG}",
+        "Former member Beta Ltd, b@beta.com",
     ],
 )
 def test_no_remark_gives_a_vote_unasked(line: str) -> None:
