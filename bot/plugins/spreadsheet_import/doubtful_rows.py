@@ -7,8 +7,7 @@ sign of an organisation is enough, unless the words are plainly those of a subhe
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Sequence
 from itertools import filterfalse
 
 from bot.lib.parsing.legal_forms import find_legal_form
@@ -72,24 +71,9 @@ def find_doubtful_names(entries: Sequence[Entry]) -> set[str]:
     return doubtful | (bare - with_other_cells)
 
 
-def with_unknown_subheadings(entries: Sequence[Entry]) -> Iterator[Entry]:
-    """Give the rows under a phrase such as "Friends of the cluster" that phrase for a status.
-
-    The preview then asks whether they vote. A single word, and a known branch such as "Research
-    institutes", say nothing about that.
-    """
-    doubtful = find_doubtful_names([each for each in entries if "short_name" in each.values])
-    phrase = ""
-    for entry in entries:
-        name = entry.values.get("short_name", "")
-        if name in doubtful:
-            is_known = _SUBHEADING.match(name) or _COURTESY.match(name)
-            phrase = "" if is_known or " " not in name else name
-            yield entry
-        elif phrase and not (entry.status_words or "status" in entry.values):
-            yield replace(entry, status_words=phrase)
-        else:
-            yield entry
+def may_be_status(subheading: str) -> bool:
+    """Return True for "Lapsed", but not for a branch such as "Universities" or a greeting."""
+    return not (_SUBHEADING.match(subheading) or _COURTESY.match(subheading))
 
 
 def may_list_other_things(parsed: ParsedList, names: Sequence[str]) -> bool:

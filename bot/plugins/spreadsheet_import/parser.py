@@ -25,7 +25,6 @@ from bot.plugins.spreadsheet_import import (
     unexplained_words,
 )
 from bot.plugins.spreadsheet_import.cells import MAX_UNREAD_CHARS, RowParser, excerpt
-from bot.plugins.spreadsheet_import.doubtful_rows import with_unknown_subheadings
 from bot.plugins.spreadsheet_import.headers import (
     MAX_COLUMNS,
     Header,
@@ -127,8 +126,6 @@ def parse_sheets(
         if not header.rows:
             explained = {*keys, *dict(layout.columns)}
             entries = list(_with_remarks(entries, body, explained))
-        # The numbers of pasted lines are not known yet, so `parse_pasted` does this for them.
-        entries = entries if known_keys else list(with_unknown_subheadings(entries))
     return ParsedList(
         entries=entries,
         fault=fault,
@@ -288,7 +285,7 @@ def parse_pasted(
     entries = pasted_statuses.with_statuses(checked, heading, parser)
     if heading and not lost_tabs.are_statuses_certain(text, heading, entries):
         return ParsedList(fault=Fault.RUN_ON)
-    return replace(parsed, entries=list(with_unknown_subheadings(entries)))
+    return replace(parsed, entries=entries)
 
 
 def _mark_lines(entries: Sequence[Entry], lines: Sequence[str]) -> Iterator[Entry]:

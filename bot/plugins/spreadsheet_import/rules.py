@@ -30,7 +30,7 @@ from bot.features.people.organisations.sameness import Match, OrganisationIndex,
 from bot.features.people.sheet_columns import ORGANISATION_COLUMNS
 from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.text_folding import fold_case, fold_words
-from bot.plugins.spreadsheet_import.doubtful_rows import find_doubtful_names
+from bot.plugins.spreadsheet_import.doubtful_rows import find_doubtful_names, may_be_status
 from bot.plugins.spreadsheet_import.models import (
     NAME_COLUMNS,
     UNREAD_KINDS,
@@ -559,6 +559,7 @@ class _Grouping:
                 others.append((key, entry))
         self._index.ignore_common_contacts(people.values())
         doubtful_names = find_doubtful_names(named)
+        subheading = ""
         # Known organisations come first: the numbers that they gain rule out some likely matches.
         for key, entry in (*known, *others):
             name = entry.values["short_name"]
@@ -566,6 +567,9 @@ class _Grouping:
             if is_doubtful and not self._ask_if_participant(entry.row, name):
                 note = Note(NoteKind.DOUBTFUL, values={"cell": name, "short_name": name})
                 self.skipped.append((entry.row, note))
+                subheading = name if may_be_status(name) else ""
+            elif subheading and not (entry.status_words or "status" in entry.values):
+                self._add_row(key, replace(entry, status_words=subheading), people[key])
             else:
                 self._add_row(key, entry, people[key])
 

@@ -13,7 +13,7 @@ from bot.lib.parsing import shapes
 from bot.lib.parsing.legal_forms import is_abbreviation
 from bot.lib.parsing.name_ends import AFTER_WHOLE_NAME, ASIDE, OUTSIDE_QUOTES
 from bot.lib.parsing.organisation_lines import is_surely_person
-from bot.lib.parsing.person_names import JOB_TITLE, is_given_name
+from bot.lib.parsing.person_names import JOB_TITLE, contains_name, is_given_name, list_surnames
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 from bot.lib.vocabulary.organisations import (
     BRANCH,
@@ -28,7 +28,6 @@ from bot.plugins.spreadsheet_import.pasted import MISTYPED_CONTACT
 from bot.plugins.spreadsheet_import.repairs import is_placeholder
 from bot.plugins.spreadsheet_import.vocabulary import (
     ADJECTIVE_ENDING,
-    ENGLISH_STATE,
     OTHER_ADJECTIVE_ENDINGS,
     WORDS_BEFORE_STATE,
     YES_OR_NO,
@@ -55,7 +54,6 @@ _BEFORE_NAME = re.compile(
     rf"(?: (?=(?:{_COMMON_FORMS}) \S)|(?<=member) (?={_CAPITAL}))"
 )
 """Matches the first words of «Ушедшее ООО «Лад»» and "Former member Acme Ltd"."""
-_ENGLISH_STATE = re.compile(ENGLISH_STATE, re.IGNORECASE)
 _STREET = re.compile(rf"\b(?:{STREET})\b", re.IGNORECASE)
 _WORD = re.compile(r"[^\W\d_]{3}")
 _YES_OR_NO = re.compile(YES_OR_NO, re.IGNORECASE)
@@ -90,11 +88,14 @@ def _list_doubtful_values(entry: Entry) -> list[str]:
 
 
 def _is_plainly_person(name: str, entry: Entry) -> bool:
-    """Return False for "Under Review" and «Резерв», which have a name's capitals too."""
+    """Return whether more than its capitals, which "Fees Overdue" has too, make this a name.
+
+    That is initials, a patronymic, a common given name, or a word that the row's address repeats.
+    """
     if "." in name or is_surely_person(name) or is_given_name(name):
         return True
-    has_contact = bool(entry.values.keys() & {"phone", "email"})
-    return has_contact and " " in name and not _ENGLISH_STATE.search(name)
+    mailbox, _, _domain = entry.values.get("email", "").partition("@")
+    return contains_name(mailbox, list_surnames(name))
 
 
 def _may_be_status(text: str) -> bool:

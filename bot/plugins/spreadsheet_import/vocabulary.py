@@ -73,8 +73,6 @@ OTHER_ADJECTIVE_ENDINGS = "[ая]я|[оеыи]е"
 """The same for a feminine, neuter or plural one."""
 WORDS_BEFORE_STATE = "в|на|не|без|под|пока"
 """In, on, not, without, under, "for now": they begin «в резерве» and «на рассмотрении»."""
-ENGLISH_STATE = r"^(?:under|in|on|not?|to|for|\w{4,}ing) |\w{5}ed\b| pending$"
-"""A pattern for a preposition or a participle, which tells "Under Review" from a person."""
 QUALIFIED_MEMBERS = r"\w (?:участники|члены|партн[её]ры|members|partners)\b"
 """A pattern for members of some kind, such as «потенциальные участники» (prospective ones)."""
 

@@ -202,7 +202,7 @@ async def test_an_unread_sheet_is_a_task_until_it_is_imported(cluster: World) ->
 async def test_the_first_page_warns_of_each_doubt_once(cluster: World) -> None:
     book = make_xlsx(
         ("Организация", "ИНН", "ФИО", "Почта"),
-        ("Промышленность", "", "", ""),
+        ("Производители", "", "", ""),
         ("ООО Лад", "123", "Орлова Анна", "o@example.org"),
         ("ООО Эйдос", "", "Петров Иван", "p@example.org"),
         ("ООО Луч", "", "Лосев Глеб", "o@example.org"),

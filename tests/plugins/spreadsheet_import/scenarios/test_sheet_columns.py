@@ -380,7 +380,7 @@ def fill_at_random(request: Request, chance: random.Random) -> None:
 
 @pytest.mark.parametrize("language", Language)
 async def test_any_export_is_imported_without_a_change(cluster: World, language: Language) -> None:
-    await import_list(cluster, f"ООО «Лад», ИНН {INN}, Ким Ян, a@lad.ru; Ли Ян, b@lad.ru\nАО «Луч»")
+    await import_list(cluster, f"ООО «Лад», ИНН {INN}, Ким Ян, kim@l.ru; Ли Ян, li@l.ru\nАО «Луч»")
 
     def check(request: Request) -> None:
         for name in ("Лад", "ООО «Лад»", "АО «Луч»"):  # namesakes of the imported ones

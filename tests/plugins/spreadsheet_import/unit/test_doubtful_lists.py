@@ -37,7 +37,7 @@ def voters(plan: Plan) -> list[str]:
         "ООО «Дента»\nООО «Дента +»",
         f"ООО «Вектор» — {KIM}\nООО «Вектор» — {LI}",
         f"Городская больница — {KIM}\nГородская больница — {LI}",
-        "Acme Ltd — Bob Ray, b@acme.co.uk\nAcme Ltd — Ann Lee, a@other.co.uk",
+        "Acme Ltd — Bob Ray, ray@acme.co.uk\nAcme Ltd — Ann Lee, lee@other.co.uk",
         "АО «НПП Луч»\nАО «ТД Луч»",
         f"ООО «Вектор» — {KIM}\nООО «ГК Вектор» — {LI}",
         f"Институт травматологии — {KIM}\nНИИТО — {LI}",
@@ -130,9 +130,9 @@ def test_each_namesake_gets_its_own_people() -> None:
 
 @pytest.mark.parametrize("form", ["Inc.", "Ltd", "LLC", "S.A.", "GmbH", "Co., Ltd.", "ООО", "B.V."])
 def test_a_legal_form_after_a_comma_belongs_to_the_name(form: str) -> None:
-    plan = to_plan(paste(f"Acme, {form} — Bob Ray, b@acme.com\nDaisy, {form}, Ann Lee, a@dy.com"))
+    plan = to_plan(paste(f"Acme, {form} — Bob Ray, ray@a.com\nDaisy, {form}, Ann Lee, ann@dy.com"))
     assert voters(plan) == [f"Acme, {form}", f"Daisy, {form}"]
-    assert people(plan, 1) == [("Ann Lee", "main", "a@dy.com")]
+    assert people(plan, 1) == [("Ann Lee", "main", "ann@dy.com")]
 
 
 @pytest.mark.parametrize(
@@ -197,12 +197,12 @@ def test_a_sign_of_an_organisation_is_enough(name: str) -> None:
 
 @pytest.mark.parametrize("name", ["Роснано", "Siemens Healthineers", "Leeds Teaching Hospitals"])
 def test_a_row_with_its_own_number_is_a_participant(name: str) -> None:
-    pasted = paste(f"1. ООО «Лад» — {KIM}\n2) {name}\nИнфраструктура\n3. ООО «Юг» — {LI}")
+    pasted = paste(f"1. ООО «Лад» — {KIM}\n2) {name}\nВузы\n3. ООО «Юг» — {LI}")
     sheet = parse_lines(
         "№;Название;ФИО",
         "1;ООО «Лад»;Ким Олег",
         f"2;{name};",
-        ";Инфраструктура;",
+        ";Вузы;",
         "3;ООО «Юг»;Ли Ян",
     )
     assert voters(to_plan(pasted)) == ["ООО «Лад»", name, "ООО «Юг»"]

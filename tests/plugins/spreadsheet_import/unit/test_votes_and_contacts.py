@@ -80,7 +80,7 @@ def test_a_status_word_in_a_name_or_a_position_is_no_status() -> None:
 def test_a_subheading_that_fills_its_row_is_asked_about() -> None:
     parsed = parse_lines("Название;ФИО;Почта", "Оптика;Оптика;Оптика", f"{LAD};Ли Ян;li@lad.ru")
     plan = to_plan(parsed)
-    assert voters(plan) == [LAD]
+    assert [(each.words, each.names) for each in plan.unanswered_statuses] == [("Оптика", [LAD])]
     assert [row.name for row in plan.doubtful_rows] == ["Оптика"]
 
 
@@ -221,6 +221,10 @@ def test_a_first_name_of_two_headings_is_no_header() -> None:
         "Friends Of The Cluster\nBeta Ltd",
         f"Приглашённое {YUG}",
         "Former member Beta Ltd, b@beta.com",
+        "Beta Ltd, Fees Overdue, b@beta.com",
+        "ООО «Юг», Взносы Просрочены, b@yug.ru",
+        f"Должники\n{YUG}",
+        "Lapsed\nBeta Ltd",
     ],
 )
 def test_no_remark_gives_a_vote_unasked(line: str) -> None:
@@ -267,7 +271,7 @@ def test_a_remark_in_a_table_without_a_header_is_asked_about() -> None:
         "ООО Центр новых технологий",
         "Торговое представительство в Сибири",
         "Новосибирский государственный университет (НГУ)",
-        f"{YUG}, Нино Беридзе, {PHONE}",
+        f"{YUG}, Нино Беридзе, beridze@yug.ru",
         f"{YUG}, Екатерина, {PHONE}",
         "Beta Ltd, Chidi Okafor, c.okafor@beta.com",
         f"Добавьте, пожалуйста:\n{YUG}",
