@@ -191,6 +191,7 @@ question-action_done_on = <b>On which day was it done?</b>
     If it was earlier, type it: for example, 15 December.
 action-today = Today
 action-yesterday = Yesterday
+action-other-day = Another day
 action-as-reported = As reported: { $day }
 field-action_done_on = <b>On which day was it done?</b>
 label-action_result = Expected result

@@ -194,6 +194,7 @@ question-action_done_on = <b>В какой день это выполнено?</
     Если раньше, напишите дату: например, 15 декабря.
 action-today = Сегодня
 action-yesterday = Вчера
+action-other-day = Другой день
 action-as-reported = Как в отчёте: { $day }
 field-action_done_on = <b>В какой день это выполнено?</b>
 label-action_result = Ожидаемый результат

@@ -147,8 +147,8 @@ class ChatFlows:
         await self._press_at("milestone-card", STAFF, 0)
         await self._press("milestone-delete", STAFF, "record-delete")
         await self._press("milestone-result", STAFF, "confirm-keep", "action-done")
-        await self._press_at("milestone-when", STAFF, 0)
-        await self._press("milestone-marked", STAFF, "action-today", "form-send-milestone_result")
+        await self._press_at("milestone-review", STAFF, 0)
+        await self._press("milestone-marked", STAFF, "form-send-milestone_result")
         await self._world.presses_keys(STAFF, "action-tell-now")
         self._keep("milestone-reached", MEMBER)
 

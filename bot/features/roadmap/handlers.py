@@ -457,7 +457,7 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
         raise Refusal("button-expired")
     if not enabled:
         lifecycle.reopen(request, action_item)
-    elif action_item.is_milestone:  # papers print its day, which is never assumed
+    elif action_item.is_milestone:  # papers print its day, so she reviews it
         return open_form_with_defaults(request, forms.RESULT_FORM, action_item.id)
     else:
         lifecycle.close(request, action_item)
@@ -466,7 +466,10 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
 
 
 def prepare_result(request: Request, action_item: ActionItem) -> Answers:
-    """Refuse a closed milestone; give the form its title, expected result and reported day."""
+    """Refuse a closed milestone; give the form its title and expected result, and propose a day.
+
+    That is the day in the latest report, or else today. The review states it.
+    """
     if not action_item.published_on:
         raise Refusal("button-expired")
     services.check_is_open(action_item)
@@ -476,6 +479,7 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
         PRESET_KEY: action_item.result or "",
         forms.TEXT: action_item.text,
         forms.REPORTED_DAY: max(days, default=""),
+        forms.DONE_ON: max(days, default=request.today.isoformat()),
     }
 
 

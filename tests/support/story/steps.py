@@ -152,11 +152,7 @@ async def start_the_road_map(story: Story) -> None:
     await secretary.fills(template_date=story.meeting_day.isoformat())
     await secretary.presses("page-next", "form-send-roadmap_template")
     await secretary.presses(
-        "template-register",
-        "action-done",
-        "action-today",
-        "page-next",
-        "form-send-milestone_result",
+        "template-register", "action-done", "page-next", "form-send-milestone_result"
     )
     await secretary.opens_section("menu-roadmap")
     await secretary.sees(story.label("template-legal_form"))

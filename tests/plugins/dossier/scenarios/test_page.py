@@ -250,7 +250,7 @@ CASES = {
     GapKind.LATE_MILESTONES: Case(
         by_service(lambda request: add_milestone(request, "Опрос", days=-3)),
         "gap-late-mend",
-        pressing("action-done", "action-today", "page-next", "form-send-milestone_result"),
+        pressing("action-done", "page-next", "form-send-milestone_result"),
         "Опрос",
     ),
     GapKind.LINKS: Case(
