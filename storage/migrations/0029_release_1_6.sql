@@ -303,3 +303,10 @@ CREATE INDEX organisations_merged ON organisations (merged_into_id) WHERE merged
 
 CREATE INDEX identities_by_bare_address
 ON identities (channel, REPLACE(REPLACE(REPLACE(address, '.', ''), '-', ''), '_', ''));
+
+-- =============================================================================
+-- Staff can name the legal form for the dossier
+-- =============================================================================
+
+-- The legal form of the specialised organisation, for a cluster that chose it without a ballot here.
+ALTER TABLE cluster_settings ADD COLUMN legal_form TEXT;

@@ -226,6 +226,12 @@ CASES = {
         "gap-signer-mend",
         filling(dossier_signer_name="В. Г. Дымов"),
     ),
+    GapKind.REGISTRATION: Case(
+        by_sql("UPDATE cluster_settings SET legal_form = 'фонд', registration_number = NULL"),
+        "gap-registration-mend",
+        filling(specialised_organisation="Фонд «Медтех»", registration_number="1165499000017"),
+        ru("label-registration_number"),
+    ),
     GapKind.INN: Case(
         clearing("inn = NULL"),
         "gap-inn-mend",
