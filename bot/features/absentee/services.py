@@ -21,6 +21,7 @@ from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.operations.unable_voters import find_unable_voters
 from bot.features.ballots import record
+from bot.features.decisions.milestones import offer_buttons
 from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
 from bot.framework.forms.engine import Answers, QuestionNeededError
@@ -438,6 +439,7 @@ def tell_result(context: Context, vote: AbsenteeVote) -> None:
 
     for_members = views.result_notice(context, vote, outcomes)
     for_staff = for_members.prepend_buttons(*views.next_round_buttons(context, vote, outcomes))
+    for_staff = for_staff.append_buttons(*offer_buttons(context, vote.id))
     member_ids = set(store.bodies.list_member_ids(vote.body_id))
     roll_ids = store.absentee_votes.list_roll(vote.id).keys()
     everybody = _with_staff(context, Audience(member_ids | roll_ids))

@@ -71,6 +71,12 @@ class MarkReached(Callback, tag="actreach"):
     action_item_id: int
 
 
+class KeepDone(Callback, tag="actkeep"):
+    """Leave a milestone done, although the decision that completed it was repealed."""
+
+    action_item_id: int
+
+
 class TellNow(Callback, tag="actnow"):
     """Send the waiting news of reached milestones, this one among them."""
 

@@ -19,6 +19,7 @@ from bot.features.roadmap import (
     overview,
     pasted_plan,
     policies,
+    repeals,
     rules,
     services,
     staff_tasks,
@@ -26,7 +27,7 @@ from bot.features.roadmap import (
     views,
 )
 from bot.features.roadmap.callbacks import Place
-from bot.features.roadmap.cards import item_card
+from bot.features.roadmap.cards import item_card, reached_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.lateness import stage_on_paper
@@ -72,7 +73,6 @@ from bot.framework.screen import (
     NotInChat,
     Row,
     Screen,
-    ShortDate,
     Table,
     Text,
     by_channel,
@@ -494,9 +494,17 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
 def submit_result(request: Request, action_item: ActionItem, answers: Answers) -> Screen:
     prepare_result(request, action_item)
     services.mark_reached(request, action_item, answers)
-    item = ACTION_ITEM.get(request, action_item.id)
-    receipt = Text.of("action-marked", day=ShortDate(item.day, "d MMMM yyyy"))
-    return item_card(request, item, receipt).prepend(NotInChat(receipt))
+    return reached_card(request, action_item.id)
+
+
+@routes.button(callbacks.KeepDone, refresh=show_action_item)
+def keep_done(request: Request, action_item: ActionItem) -> Screen:
+    """Let a milestone stay done, and no longer cite the decision that was repealed."""
+    if not repeals.select_affected(request, [action_item]):
+        raise Refusal("button-expired")
+    item = lifecycle.save(request, replace(action_item, decision_id=None))
+    request.audit("action_item kept done", action_item=item.id, decision=action_item.decision_id)
+    return show_action_item(request, item).prepend(Text("record-saved"))
 
 
 def _review_unplanned(request: Request, answers: Answers) -> Review:
@@ -596,7 +604,7 @@ FEATURE = routes.feature(
     REPORT,
     hooks=Feature(
         on_members_changed=(lifecycle.schedule_owner_update,),
-        tasks=(staff_tasks.list_tasks,),
+        tasks=(staff_tasks.list_tasks, repeals.list_tasks),
         overviews=(build_overview,),
         exports={"roadmap": export_roadmap},
     ),

@@ -170,10 +170,12 @@ def review_result(_request: Request, action_item: ActionItem, answers: Answers) 
     )
 
 
-def mark_reached(request: Request, item: ActionItem, answers: Answers) -> None:
+def mark_reached(
+    request: Request, item: ActionItem, answers: Answers, decision_id: int | None = None
+) -> None:
     """Close a milestone with its result and day. Its history keeps when they were entered."""
-    reached = replace(item, achieved_result=answers[forms.ACHIEVED_RESULT] or None)
-    lifecycle.close(request, reached, day=forms.read_done_on(answers))
+    reached = replace(item, achieved_result=answers.get(forms.ACHIEVED_RESULT) or None)
+    lifecycle.close(request, reached, decision_id, day=forms.read_done_on(answers))
     request.store.changes.add(
         Subject.of(item),
         Action.EDITED,
