@@ -24,8 +24,14 @@ from bot.features.meetings.attendance import replies
 from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
 from bot.features.meetings.card import meeting_card, next_meeting_screen
+from bot.features.meetings.hall import (
+    draft_item,
+    paper_count,
+    tasks,
+    typed_resolutions,
+    who_was_there,
+)
 from bot.features.meetings.hall import handlers as hall_handlers
-from bot.features.meetings.hall import paper_count, tasks, who_was_there
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import services as polls
 from bot.features.polls.models import Poll
@@ -354,6 +360,8 @@ FEATURE = merge_features(
         agenda_handlers.FEATURE,
         hall_handlers.FEATURE,
         paper_count.FEATURE,
+        typed_resolutions.FEATURE,
+        draft_item.FEATURE,
         who_was_there.FEATURE,
         typed_text.FEATURE,
         tasks.FEATURE,

@@ -496,6 +496,8 @@ def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
         duty = _Duty.REISSUE if edition else _Duty.ISSUE
         if state.find_obstacle(request.now):  # the screen of the minutes explains it
             return _task(request, meeting, duty, show)
+        if edition is None:
+            return _task(request, meeting, duty, views.begin_issue(request, meeting))
         return _task(request, meeting, duty, callbacks.IssueMinutes(meeting.id))
 
     if edition.asked_id is None:
