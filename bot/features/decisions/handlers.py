@@ -172,6 +172,9 @@ def undo_repeal(request: Request, decision: Decision) -> Screen:
 def _save_repeal(request: Request, decision: Decision, repealed_by_id: int | None) -> Screen:
     request.store.decisions.save_repeal(decision.id, repealed_by_id)
     request.audit("repeal saved", decision=decision.id, repealed_by=repealed_by_id)
+    for milestone in request.store.action_items.list_milestones():
+        if milestone.decision_id == decision.id:
+            request.redraw_cards(milestone)
     return show_decision(request, request.store.decisions.get(decision.id))
 
 

@@ -36,6 +36,7 @@ from bot.features.minutes.callbacks import (
 )
 from bot.features.people import callbacks as people
 from bot.features.polls.callbacks import NewOpinionPoll
+from bot.features.roadmap.callbacks import KeepDone
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -234,6 +235,13 @@ QUESTION_STATES = (
             "UPDATE listings SET position = 'Советник'",
             "UPDATE action_items SET text = 'Составить смету'",
         )
+    ),
+    # The decision that completed an item is repealed.
+    State(
+        [KeepDone(1)],
+        initial_sql="""UPDATE action_items SET state = 'done', done_on = due, decision_id = 1
+            WHERE id = 1""",
+        sql="UPDATE decisions SET repealed_by_id = (SELECT max(id) FROM decisions) WHERE id = 1",
     ),
     # A cancelled choice is sent again.
     State(
