@@ -232,7 +232,7 @@ class ChatFlows:
         await self._world.presses_keys(MEMBER, "rsvp-coming")
         await self._wait(days=8, hours=6)
         self._keep_notice("meeting-reminder", MEMBER, "meeting-see-you", on=...)
-        self._keep_notice("ballot-result", MEMBER, "ballot-verdict-adopted")
+        self._keep_notice("ballot-result", MEMBER, "ballot-verdict-advisory-adopted")
 
     async def _change_plans(self) -> None:
         await self._open("meeting-eve", STAFF, ShowNextMeeting())

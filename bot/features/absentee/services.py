@@ -21,6 +21,7 @@ from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.operations.unable_voters import find_unable_voters
 from bot.features.ballots import record
+from bot.features.bodies import force
 from bot.features.decisions.milestones import offer_buttons
 from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
@@ -158,6 +159,7 @@ def add(request: Request, answers: Answers) -> int:
     """Save a new vote, open it if its time has come, and return its id. The caller sends it."""
     draft = draft_vote(request, answers)
     _check_length(request, draft)
+    force.save_answer(request, draft.body_id, answers)
     vote = request.store.meetings.add(
         replace(draft, ref=request.app.new_ref(), secretary_id=request.actor.id, ballots=())
     )

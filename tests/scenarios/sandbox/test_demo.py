@@ -191,7 +191,7 @@ async def test_jobs_end_with_a_new_message_to_a_member(tmp_path: Path):
         await world.settle()
         await world.presses_keys(voter, "guide-option-association")
         result = await _read_outcome(world, "vote")
-        assert result.startswith("Решение принято")
+        assert result.startswith("Рекомендация принята")
         assert "■" in result, "it has the count"
 
 

@@ -2,10 +2,17 @@
 
 from __future__ import annotations
 
-from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
+from bot.features.absentee.callbacks import (
+    AddQuestion,
+    CloseEarly,
+    NewLegalFormBallot,
+    SendNow,
+    ShowGuide,
+)
 from bot.features.announcements.callbacks import KeepNewText, NewAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
+from bot.features.bodies.callbacks import ApplyForce
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.inbox.callbacks import FillForm
@@ -158,6 +165,11 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
+    State(
+        [ApplyForce(RUNNING)],
+        [assembly.ShowAgendaItem(first_item(RUNNING)), "Решили: утвердить план"],
+        sql="UPDATE bodies SET legal_force = 'statutory'",
+    ),
     State([MarkInBallotHall(HALL_BALLOTS[0], NEIGHBOUR, 0)]),
     State([AddGroupToCounts(RUNNING, NEIGHBOUR)], _MISS_VOTE),
     State([SaveTicksAsLeft(RUNNING)], [TickAttendance(RUNNING)]),
@@ -242,6 +254,15 @@ QUESTION_STATES = (
         initial_sql="""UPDATE action_items SET state = 'done', done_on = due, decision_id = 1
             WHERE id = 1""",
         sql="UPDATE decisions SET repealed_by_id = (SELECT max(id) FROM decisions) WHERE id = 1",
+    ),
+    # No body has chosen the force of its decisions.
+    *(
+        State([start], [page], sql="UPDATE bodies SET has_chosen_force = 0")
+        for start, page in (
+            (assembly.NewMeeting(), assembly.ShowMeetings()),
+            (assembly.NewAbsenteeVote(), assembly.ShowBallots()),
+            (NewLegalFormBallot(), ShowGuide()),
+        )
     ),
     # A cancelled choice is sent again.
     State(

@@ -120,7 +120,9 @@ class Activity:
             request.store.bodies.replace_members(body_id, member_ids)
             return body_id
 
-        return await as_person(self.world, SECRETARY, add)
+        body_id = await as_person(self.world, SECRETARY, add)
+        await self.world.choose_force()
+        return body_id
 
     # Absentee votes
 

@@ -198,6 +198,7 @@ async def call_the_meeting(story: Story) -> None:
     await chat.presses("shortcut-meeting")
     await chat.takes_the_offer()  # of the title
     await chat.takes_the_offer()  # of the hall
+    await chat.presses("body-legal-force-founding_preparatory")
     await story.camera.chat("review-chat", chat.screen, first=chat.screen)
     await chat.press(story.label("meeting-invite", count=len(story.organisations)))
     secretary = story.secretary
