@@ -123,7 +123,6 @@ _PUBLICATIONS = {
         (["SendNow"], "PendingQuestion PendingEnclosure", INSIDERS),
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
         (["SendToOrganisers"], "MemberJotting StaffJotting", STAFF),
-        (["SendAndChangeAnswer"], "MemberJotting", STAFF),
         (["form organisation"], "StaffJotting", INSIDERS),
         (["NoteMessage"], "StaffJotting", STAFF | OFFICERS),
         (["form announcement"], "StaffJotting", INSIDERS),

@@ -24,7 +24,7 @@ from bot.features.meetings.attendance.callbacks import (
     SetGuestPresence,
     TickAttendance,
 )
-from bot.features.meetings.callbacks import NoteMessage, SendAndChangeAnswer
+from bot.features.meetings.callbacks import NoteMessage
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
     CloseInHall,
@@ -174,7 +174,6 @@ STATES = (
     State([AddGroupToCounts(RUNNING, NEIGHBOUR)], _MISS_VOTE),
     State([SaveTicksAsLeft(RUNNING)], [TickAttendance(RUNNING)]),
     State([NoteMessage, FillForm], [home.ShowMenu(), "Запись"]),
-    State([SendAndChangeAnswer], [Role.EMAIL_MEMBER, home.ShowMenu(), "Не приду"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(

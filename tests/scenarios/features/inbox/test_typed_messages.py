@@ -33,7 +33,7 @@ async def test_every_text_gets_the_same_offer(cluster: World, procedure: str) ->
     messages = ("I cannot come on the 13th", "буду", "+", "Мы за!", "да", "нет", "отправьте")
     for text in (*messages, "Ассоциация", "аренда", "привет", "когда собрание?", "Участники"):
         offer = await cluster.says(MEMBER, text)
-        assert offer == f"{ru('inbox-offer')}\n\n{ru('inbox-offer-tasks')}"
+        assert offer.startswith(f"{ru('inbox-offer')}\n\n{ru('inbox-words-change-nothing')}")
         first, *_of_plugins, last = cluster.labels(MEMBER)
         assert [first, last] == [SEND, ru("inbox-tasks", count=2)]
     assert await cluster.rows("SELECT 1 FROM votes") == []
