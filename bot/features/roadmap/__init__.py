@@ -17,6 +17,7 @@ reported; a milestone stays open until staff or a decision close it.
 * `sent_news`: how those messages keep their words when the items change.
 * `lifecycle`: publishing, closing and reopening, which minutes and decisions also do.
 * `template`, `past_events`: the template's milestones, tied to the real meetings and ballots.
+* `typed_text`: marking a milestone done from an organiser's message.
 * `services`, `handlers`: what users do, and the routes.
 
 People are told of differences, not of events. An item stores what they last heard of it, and a job

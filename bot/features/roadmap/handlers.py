@@ -24,6 +24,7 @@ from bot.features.roadmap import (
     services,
     staff_tasks,
     template,
+    typed_text,
     views,
 )
 from bot.features.roadmap.callbacks import Place
@@ -35,7 +36,7 @@ from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, 
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import local_day, short_day
-from bot.framework.feature import CommandPlace, Feature, MenuSection
+from bot.framework.feature import CommandPlace, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.questions import list_participants
@@ -599,7 +600,7 @@ def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.T
     return spreadsheet_writer.Table(title, headers, tuple(rows), context.local_now)
 
 
-FEATURE = routes.feature(
+_OWN_FEATURE = routes.feature(
     ACTION_ITEM,
     REPORT,
     hooks=Feature(
@@ -609,3 +610,4 @@ FEATURE = routes.feature(
         exports={"roadmap": export_roadmap},
     ),
 )
+FEATURE = merge_features([_OWN_FEATURE, typed_text.FEATURE])

@@ -124,6 +124,7 @@ _PUBLICATIONS = {
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
         (["SendToOrganisers"], "MemberJotting StaffJotting", STAFF),
         (["form organisation"], "StaffJotting", INSIDERS),
+        (["form milestone_result", "form reached_milestone"], "StaffJotting", INSIDERS),
         (["NoteMessage"], "StaffJotting", STAFF | OFFICERS),
         (["form announcement"], "StaffJotting", INSIDERS),
         (["AcceptApplication"], "ApplicantCompany", INSIDERS),

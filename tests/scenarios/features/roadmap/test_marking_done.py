@@ -142,3 +142,17 @@ async def test_a_corrected_result_goes_to_everybody_if_she_says_so(planned: Worl
 
     assert f"{ru('news-milestone-done', count=1)} (исправлено)" in planned.screen(OTHER)
     assert EXPECTED in planned.screen(OTHER)
+
+
+async def test_her_message_becomes_the_result_of_the_milestone_she_chooses(planned: World) -> None:
+    await planned.says(ORGANISER, "/menu")
+    await planned.says(ORGANISER, "Напечатали 300 каталогов")
+    await planned.presses(ORGANISER, ru("shortcut-milestone"), "Каталог", CONFIRM)
+    assert await planned.rows(RESULTS) == [("done", "Напечатали 300 каталогов")]
+
+
+async def test_the_day_is_asked_if_her_message_names_one(planned: World) -> None:
+    await planned.says(ORGANISER, "/menu")
+    await planned.says(ORGANISER, "Вчера напечатали каталоги")
+    await planned.presses(ORGANISER, ru("shortcut-milestone"), "Каталог")
+    assert ru("action-yesterday") in planned.labels(ORGANISER)
