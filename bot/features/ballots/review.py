@@ -111,11 +111,14 @@ def build_review(
     legal_force = (
         meeting.legal_force or force_question.apply_answer(body, answers).terms.legal_force
     )
+    may_change_force = request.actor.is_organiser and not (
+        meeting.legal_force or body.cancel_reason
+    )
     is_motion = answers.get(forms.KIND) == BallotKind.MOTION
 
     def list_buttons(draft: Draft) -> list[Button]:
         buttons = _offer_options(draft) if is_motion else []
-        if not (meeting.legal_force or ballot.is_procedural):  # or a change would not reach it
+        if may_change_force and not ballot.is_procedural:
             buttons.append(force_question.change_button(body, draft))
         return buttons
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.features.assembly.models import Body, Meeting
 from bot.features.bodies import services
 from bot.features.bodies.callbacks import ApplyForce
-from bot.features.bodies.force_question import apply_answer
+from bot.features.bodies.force_question import FORCE_LABELS, apply_answer
 from bot.framework.dates import local_day
 from bot.framework.forms.engine import Answers
 from bot.framework.request import Context
@@ -36,8 +36,8 @@ def offer_to_apply(context: Context, body: Body, meetings: Sequence[Meeting]) ->
     """Offer to carry a change of the force to each meeting that it may still reach."""
     offers: list[Block] = []
     for meeting in meetings:
-        if may_reach(context, body, meeting):
-            force = Text(f"body-legal-force-{meeting.legal_force}")
+        if meeting.legal_force and may_reach(context, body, meeting):
+            force = FORCE_LABELS[meeting.legal_force]
             title = Text.of("body-force-not-applied", title=meeting.title)
             text = Text.of("body-force-earlier", force=force)
             label = Text.of("body-force-apply", day=local_day(context, meeting.held_at))

@@ -16,6 +16,11 @@ from bot.framework.request import Context
 from bot.framework.screen import Button, Text
 
 FORCE = "first_legal_force"
+FORCE_LABELS = {
+    LegalForce.ADVISORY: Text("body-legal-force-advisory"),
+    LegalForce.FOUNDING_PREPARATORY: Text("body-legal-force-founding_preparatory"),
+    LegalForce.STATUTORY: Text("body-legal-force-statutory"),
+}
 _QUORUMS = "quorums_of_bodies_to_ask"
 """The entry of a draft with the quorum of each body that never chose, as JSON by the body's id."""
 
@@ -37,7 +42,7 @@ def ask_force(body_key: str) -> Question:
     return replace(
         question,
         label_prefix="body-legal-force",
-        display=lambda force: Text(f"body-legal-force-{force}"),
+        display=lambda force: FORCE_LABELS[LegalForce(force)],
         suggest=lambda answers: Suggestions(hint=find_quorum(answers)),
         look_up=_look_up_quorums,
     )
