@@ -228,6 +228,13 @@ STATES = (
     State([forms.RestartForm], _FIND_DRAFT),
     State([forms.RestoreDraft], [*_FIND_DRAFT, forms.LeaveForm]),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
+    # The decision that completed an item is repealed.
+    State(
+        [KeepDone(1)],
+        initial_sql="""UPDATE action_items SET state = 'done', done_on = due, decision_id = 1
+            WHERE id = 1""",
+        sql="UPDATE decisions SET repealed_by_id = (SELECT max(id) FROM decisions) WHERE id = 1",
+    ),
     *collect_items("crawl", "STATES"),
 )
 
@@ -246,13 +253,6 @@ QUESTION_STATES = (
             "UPDATE listings SET position = 'Советник'",
             "UPDATE action_items SET text = 'Составить смету'",
         )
-    ),
-    # The decision that completed an item is repealed.
-    State(
-        [KeepDone(1)],
-        initial_sql="""UPDATE action_items SET state = 'done', done_on = due, decision_id = 1
-            WHERE id = 1""",
-        sql="UPDATE decisions SET repealed_by_id = (SELECT max(id) FROM decisions) WHERE id = 1",
     ),
     # No body has chosen the force of its decisions.
     *(
