@@ -69,7 +69,7 @@ def collect_outline(
     previous: Content | None = None,
     corrections: Corrections = NO_CORRECTIONS,
 ) -> Content:
-    """Return what `collect` would, without each result's voters, whom no form or page shows."""
+    """Return what `collect` would, without each result's voters, whom few screens show."""
     present = collect_present(context, meeting, previous)
     if basis := find_basis(context, meeting.id, previous):
         return keep_printed(context, meeting.id, present, basis, corrections)

@@ -6,10 +6,11 @@ Each agenda item is a section, which `meetings` fills with `print_item` and the 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting
-from bot.features.minutes.content import collect_outline
+from bot.features.minutes.content import collect_outline, with_voters
 from bot.features.minutes.document import MinutesDocument
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.framework.callbacks import Callback
@@ -25,7 +26,8 @@ def is_typed_up_on_page(request: Request, meeting: Meeting) -> bool:
 
 def list_blocks(request: Request, meeting: Meeting) -> list[Block]:
     """Return the whole draft: its opening, a section for each item, and its ending."""
-    document = _load_document(request, meeting)
+    content = with_voters(request, collect_outline(request, meeting))
+    document = MinutesDocument(content, None, request.language)
     ballots = request.store.ballots.list_for_meeting(meeting.id)
     check_in = Button(Text("item-check-in"), callbacks.ShowAttendance(meeting.id))
     blocks: list[Block] = [Heading(Text("minutes-draft-opening"), link=check_in)]
@@ -36,13 +38,10 @@ def list_blocks(request: Request, meeting: Meeting) -> list[Block]:
 
 def print_item(request: Request, meeting: Meeting, item: AgendaItem) -> list[Block]:
     """Return what the minutes will print under an item's heading."""
-    document = _load_document(request, meeting)
-    [section] = [each for each in document.content.sections if each.item.id == item.id]
-    return _to_page(document.list_item(section))
-
-
-def _load_document(request: Request, meeting: Meeting) -> MinutesDocument:
-    return MinutesDocument(collect_outline(request, meeting), None, request.language)
+    outline = collect_outline(request, meeting)
+    sections = tuple(each for each in outline.sections if each.item.id == item.id)
+    [section] = with_voters(request, replace(outline, sections=sections)).sections
+    return _to_page(MinutesDocument(outline, None, request.language).list_item(section))
 
 
 def _item_section(item: AgendaItem, ballots: Sequence[Ballot]) -> Section:

@@ -173,7 +173,9 @@ async def type_up_the_minutes(page: WebClient) -> None:
     await page.presses(ru("typed-record-vote"), ru("form-send-paper_count"))
     await page.presses(ru("item-actions-add"))
     await page.fills(action_lines=f"{VEGA} — {ACTION} — 20.04.2026")
-    await page.presses(ru("form-send-action_items"))
+    draft = await page.presses(ru("form-send-action_items"))
+    assert ACTION in draft
+    assert "отсутствовали" not in draft
 
 
 async def issue_the_minutes(page: WebClient) -> None:
