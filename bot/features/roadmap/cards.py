@@ -141,7 +141,7 @@ def _done_callout(request: Request, item: ActionItem, buttons: list[Button]) -> 
     [quote] = decision.details
     text = Text.of("action-done-by-decision", citation=decision.title)
     show = Button(Text("action-open-decision"), decision.link).in_row(1)
-    if repeals.select_affected(request, [item]):
+    if repeals.is_affected(request, item):
         text = Text.of("action-decision-repealed", citation=decision.title)
         if request.actor.is_organiser:
             buttons = [*buttons, Button(Text("action-keep-done"), callbacks.KeepDone(item.id))]

@@ -501,7 +501,7 @@ def submit_result(request: Request, action_item: ActionItem, answers: Answers) -
 @routes.button(callbacks.KeepDone, refresh=show_action_item)
 def keep_done(request: Request, action_item: ActionItem) -> Screen:
     """Let a milestone stay done, and no longer cite the decision that was repealed."""
-    if not repeals.select_affected(request, [action_item]):
+    if not repeals.is_affected(request, action_item):
         raise Refusal("button-expired")
     item = lifecycle.save(request, replace(action_item, decision_id=None))
     request.audit("action_item kept done", action_item=item.id, decision=action_item.decision_id)
