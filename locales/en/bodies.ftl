@@ -72,7 +72,7 @@ body-legal-force-founding_preparatory = Preparing the founding
 body-legal-force-statutory = Under the charter
 body-force-not-applied = The new status has not reached “{ $title }”
 body-force-earlier = Its resolutions without a vote still have the status “{ $force }”. Until the minutes are signed, you can apply the new one to them. Minutes that were issued must then be issued again.
-body-force-apply = Apply to the meeting of { $day }
+body-force-apply = Apply to meeting of { $day }
 body-force-cannot-apply = The status of this meeting’s decisions can no longer be changed.
 body-charter-note = For decisions under a charter we propose the quorum “More than half” (Russian Law No. 7-FZ, art. 29): check it against the charter, and change it if need be. Every result is final only when its minutes are signed.
 
