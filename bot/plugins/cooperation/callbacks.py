@@ -36,10 +36,6 @@ class NewLink(Callback, tag="newlink"):
     pass
 
 
-class PasteLinks(Callback, tag="linkrows"):
-    pass
-
-
 class ConfirmLink(Callback, tag="linkyes"):
     link_id: int
     acting_for: int

@@ -50,7 +50,6 @@ FOR_STAFF = {
     "error notice",
     "list read",
     "organiser added",
-    "project created",
     "restore notice",
     "secretary left",
     "staff roadmap news",
