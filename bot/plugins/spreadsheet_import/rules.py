@@ -559,7 +559,7 @@ class _Grouping:
                 others.append((key, entry))
         self._index.ignore_common_contacts(people.values())
         doubtful_names = find_doubtful_names(named)
-        subheading = ""
+        subheading = ""  # an unknown one is asked about as the status of the new rows below it
         # Known organisations come first: the numbers that they gain rule out some likely matches.
         for key, entry in (*known, *others):
             name = entry.values["short_name"]
