@@ -44,7 +44,7 @@ class MeetingRepository(Repository):
         self._sql.change("update_meeting_real_times", **asdict(meeting))
 
     def save_roll_state(self, meeting: Meeting) -> None:
-        """Save `quorum` and `roll_version`, which `update` leaves alone."""
+        """Save `quorum`, `legal_force` and `roll_version`, which `update` leaves alone."""
         self._sql.change("update_meeting_roll_state", **asdict(meeting))
 
     def delete(self, meeting_id: int) -> None:

@@ -57,6 +57,9 @@ class ActionItemRepository(Repository):
         """Return the same without the milestones of projects, which have no phase."""
         return [milestone for milestone in self.list_milestones() if milestone.phase]
 
+    def list_done_by_repealed_decisions(self) -> list[ActionItem]:
+        return self._sql.list_of("list_done_by_repealed_decisions", ActionItem)
+
     def list_open(self) -> list[ActionItem]:
         """Return the items that are open and published, by due date."""
         return self._sql.list_of("list_open_action_items", ActionItem)

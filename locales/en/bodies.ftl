@@ -60,9 +60,20 @@ label-body_legal_force = Status of decisions
 question-body_legal_force = <b>What is the status of its decisions?</b>
 
     Advisory decisions do not bind the members. Choose the charter only if a registered organisation’s charter allows this way of voting. The program gives decisions no legal force.
+label-first_legal_force = { label-body_legal_force }
+question-first_legal_force = <b>What is the status of this body’s decisions?</b>
+
+    This is asked once, and the minutes will say so.
+    “{ body-legal-force-advisory }”: they do not bind the members.
+    “{ body-legal-force-founding_preparatory }”: there is no organisation yet, and you are deciding how to set it up.
+    “{ body-legal-force-statutory }”: the organisation is registered; check the quorum against its charter.
 body-legal-force-advisory = Advisory
 body-legal-force-founding_preparatory = Preparing the founding
 body-legal-force-statutory = Under the charter
+body-force-not-applied = The new status has not reached “{ $title }”
+body-force-earlier = Its resolutions without a vote still have the status “{ $force }”. Until the minutes are signed, you can apply the new one to them. Minutes that were issued must then be issued again.
+body-force-apply = Apply to meeting of { $day }
+body-force-cannot-apply = The status of this meeting’s decisions can no longer be changed.
 body-charter-note = For decisions under a charter we propose the quorum “More than half” (Russian Law No. 7-FZ, art. 29): check it against the charter, and change it if need be. Every result is final only when its minutes are signed.
 
 body-dissolved-because = The reason given: { $reason }

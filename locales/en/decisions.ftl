@@ -16,6 +16,7 @@ in-own-language = { "en" ->
     }
 resolution-order = On the question “{ $question }”, to adopt this order: { $order }.
 resolution-typed = { $text } (Without a vote.)
+resolution-advisory = { $text } (A recommendation.)
 resolution-corrected = { $text } (Editorial correction: { $correction })
 resolution-corrected-unsigned = { $text } (Editorial correction, not signed: { $correction })
 
@@ -67,6 +68,17 @@ form-name-repeal = repeal of a decision
 form-send-repeal = Mark as repealed
 question-repealed_by = <b>Which decision repealed it?</b>
 label-repealed_by = Repealed by decision
+
+decision-completes-any = Does it complete a milestone of the road map?
+decision-mark-milestone = Mark its milestone done
+decision-which-completes = Which decision completes a milestone?
+decision-nothing-to-mark = Nothing is left to mark on the road map.
+decision-completed = It completed a milestone of the road map
+decision-open-milestone = Open the milestone
+form-name-decided_milestone = milestone completed by a decision
+form-send-decided_milestone = Yes, it is done
+question-completed_milestone = <b>Which milestone does this decision complete?</b>
+label-completed_milestone = Milestone
 
 table-decisions = Decisions
 table-decision-number = Minutes

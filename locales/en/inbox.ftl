@@ -15,7 +15,16 @@ label-inbox_files = Files
 inbox-empty-message = Write a text or attach a file.
 inbox-offer = <b>Send this to the organisers?</b>
     So far nobody has received it.
-inbox-offer-tasks = To vote or to answer an invitation, use its buttons: they are in “My tasks”.
+inbox-words-change-nothing = <b>A message is no vote or answer, and changes none.</b> Use the buttons below for that.
+inbox-vote-stands = “{ $title }”: the vote that was cast stands.
+inbox-answer-stands = “{ $title }”: the earlier answer stands.
+inbox-numbered = { $number }. { $text }
+inbox-open-request = { $number }. { $type ->
+        [meeting] Meeting on { $day }
+        [poll] Poll until { $day }
+        [ballot] Ballot in the hall
+       *[absentee_vote] Ballot until { $day }
+    }
 inbox-offer-expired = Nobody has received that message, and it is no longer kept. Please write it again.
 inbox-unsent = This message has not gone to anybody yet.
 inbox-send = Send to the organisers
@@ -95,6 +104,8 @@ inbox-read-all = Read it all
 inbox-unverified = The sender is not verified
 inbox-unverified-hint = Anybody could have written this email. Telephone before you act on it or open its files. An answer goes to the address on the card.
 inbox-cannot-vote = This message does not count in the ballot.
+inbox-open-ballots = <b>Ballots are open to the sender.</b> This message does not count in them:
+inbox-quoted-title = “{ $title }”
 inbox-state-open = Waiting for an answer
 inbox-state-closed = Closed
 inbox-close = Close

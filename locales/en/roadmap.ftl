@@ -66,6 +66,8 @@ action-due-in-year = due in { $year }
 action-done-on = Done on { $day }
 action-done-about = Done about { $day }
 action-done-by-decision = A decision completed it ({ $citation }).
+action-decision-repealed = The decision that completed it ({ $citation }) has been repealed.
+action-keep-done = Keep it done
 action-open-decision = Open the decision
 action-status-planned = Planned
 action-status-active = In progress
@@ -116,6 +118,7 @@ action-not-theirs = Another organisation is responsible for this, so the message
 task-reported = The report has come: read it and mark the item as done
 task-reported-button = Read the report
 task-owner-left = Somebody else must take it over
+task-decision-repealed = Its decision was repealed: is it still done?
 task-ask-observer = Talk to its owner, an observer: { $name }
 task-late-advice = Mark it as done or move the date
 
@@ -191,6 +194,7 @@ question-action_done_on = <b>On which day was it done?</b>
     If it was earlier, type it: for example, 15 December.
 action-today = Today
 action-yesterday = Yesterday
+action-other-day = Another day
 action-as-reported = As reported: { $day }
 field-action_done_on = <b>On which day was it done?</b>
 label-action_result = Expected result

@@ -16,6 +16,7 @@ in-own-language = { "ru" ->
     }
 resolution-order = По вопросу «{ $question }» установить очерёдность: { $order }.
 resolution-typed = { $text } (Без голосования.)
+resolution-advisory = { $text } (Рекомендация.)
 resolution-corrected = { $text } (Редакционная поправка: { $correction })
 resolution-corrected-unsigned = { $text } (Редакционная поправка, не подписана: { $correction })
 
@@ -67,6 +68,17 @@ form-name-repeal = отмена решения
 form-send-repeal = Отметить отменённым
 question-repealed_by = <b>Каким решением оно отменено?</b>
 label-repealed_by = Отменено решением
+
+decision-completes-any = Этим решением выполнен пункт дорожной карты?
+decision-mark-milestone = Отметить пункт карты
+decision-which-completes = Каким решением выполнен пункт дорожной карты?
+decision-nothing-to-mark = В дорожной карте больше нечего отмечать.
+decision-completed = Этим решением выполнен пункт дорожной карты
+decision-open-milestone = Открыть пункт
+form-name-decided_milestone = выполнение пункта по решению
+form-send-decided_milestone = Да, выполнено
+question-completed_milestone = <b>Какой пункт дорожной карты выполнен этим решением?</b>
+label-completed_milestone = Пункт дорожной карты
 
 table-decisions = Решения
 table-decision-number = Протокол

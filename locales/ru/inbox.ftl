@@ -15,7 +15,16 @@ label-inbox_files = Файлы
 inbox-empty-message = Напишите текст или приложите файл.
 inbox-offer = <b>Отправить это организаторам?</b>
     Пока сообщение никому не ушло.
-inbox-offer-tasks = Голосовать и отвечать на приглашения нужно кнопками: они в разделе «Мои задачи».
+inbox-words-change-nothing = <b>Сообщение — не голос и не ответ, оно их не меняет.</b> Для этого есть кнопки ниже.
+inbox-vote-stands = «{ $title }»: поданный голос остаётся в силе.
+inbox-answer-stands = «{ $title }»: прежний ответ остаётся в силе.
+inbox-numbered = { $number }. { $text }
+inbox-open-request = { $number }. { $type ->
+        [meeting] Собрание { $day }
+        [poll] Опрос до { $day }
+        [ballot] Голосование в зале
+       *[absentee_vote] Голосование до { $day }
+    }
 inbox-offer-expired = Это сообщение никому не ушло и уже не хранится. Напишите его ещё раз.
 inbox-unsent = Это сообщение пока никому не отправлено.
 inbox-send = Отправить организаторам
@@ -96,6 +105,8 @@ inbox-read-all = Прочитать целиком
 inbox-unverified = Отправитель не подтверждён
 inbox-unverified-hint = Письмо мог написать кто угодно. Прежде чем выполнять просьбу или открывать файлы, позвоните. Ответ уйдёт на адрес из карточки.
 inbox-cannot-vote = В голосовании это сообщение не учитывается.
+inbox-open-ballots = <b>Автору открыты голосования.</b> Это сообщение в них не учитывается:
+inbox-quoted-title = «{ $title }»
 inbox-state-open = Ждёт ответа
 inbox-state-closed = Закрыто
 inbox-close = Закрыть

@@ -67,6 +67,8 @@ action-due-in-year = срок в { $year } году
 action-done-on = Выполнено { $day }
 action-done-about = Выполнено примерно { $day }
 action-done-by-decision = Выполнение подтверждено решением ({ $citation }).
+action-decision-repealed = Решение, которым он выполнен ({ $citation }), отменено.
+action-keep-done = Оставить выполненным
 action-open-decision = Открыть решение
 action-status-planned = В плане
 action-status-active = В работе
@@ -117,6 +119,7 @@ action-not-theirs = За это отвечает другая организац
 task-reported = Пришёл отчёт: осталось отметить выполнение
 task-reported-button = Прочитать отчёт
 task-owner-left = Нужно назначить нового ответственного
+task-decision-repealed = Решение отменено: пункт по-прежнему выполнен?
 task-ask-observer = Договоритесь с наблюдателем: { $name }
 task-late-advice = Отметить выполнение или перенести срок
 
@@ -194,6 +197,7 @@ question-action_done_on = <b>В какой день это выполнено?</
     Если раньше, напишите дату: например, 15 декабря.
 action-today = Сегодня
 action-yesterday = Вчера
+action-other-day = Другой день
 action-as-reported = Как в отчёте: { $day }
 field-action_done_on = <b>В какой день это выполнено?</b>
 label-action_result = Ожидаемый результат

@@ -91,6 +91,21 @@ CREATE TABLE replaced_scans (
 CREATE INDEX replaced_scans_by_edition ON replaced_scans (meeting_id, edition);
 
 -- =============================================================================
+-- The force of a body's decisions is asked once
+-- =============================================================================
+
+-- A body has chosen if it no longer has the default, or if staff have edited the force.
+ALTER TABLE bodies ADD COLUMN has_chosen_force BIGINT NOT NULL DEFAULT 0 CHECK (has_chosen_force IN (0, 1));
+UPDATE bodies SET has_chosen_force = 1 WHERE legal_force <> 'advisory' OR id IN (
+    SELECT subject_id FROM changes WHERE subject_type = 'body' AND action = 'edited' AND field = 'body_legal_force'
+);
+
+-- The force of a meeting's decisions, fixed together with its quorum rule; NULL while that of its minutes or its body applies.
+ALTER TABLE meetings ADD COLUMN legal_force TEXT;
+UPDATE meetings SET legal_force = (SELECT b.legal_force FROM bodies b WHERE b.id = meetings.body_id)
+WHERE quorum IS NOT NULL AND id NOT IN (SELECT meeting_id FROM minutes);
+
+-- =============================================================================
 -- A note from before 1.5 is a plain note
 -- =============================================================================
 
@@ -303,3 +318,10 @@ CREATE INDEX organisations_merged ON organisations (merged_into_id) WHERE merged
 
 CREATE INDEX identities_by_bare_address
 ON identities (channel, REPLACE(REPLACE(REPLACE(address, '.', ''), '-', ''), '_', ''));
+
+-- =============================================================================
+-- Staff can name the legal form for the dossier
+-- =============================================================================
+
+-- The legal form of the specialised organisation, for a cluster that chose it without a ballot here.
+ALTER TABLE cluster_settings ADD COLUMN legal_form TEXT;

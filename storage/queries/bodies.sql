@@ -5,7 +5,7 @@ INSERT INTO bodies (name) VALUES (:name) RETURNING id;
 -- name: update_body!
 -- Overwrite every column of a body.
 UPDATE bodies SET name = :name, quorum = :quorum, threshold = :threshold, base = :base, legal_force = :legal_force,
-    notice_days = :notice_days, min_ballot_days = :min_ballot_days, cancel_reason = :cancel_reason
+    has_chosen_force = :has_chosen_force, notice_days = :notice_days, min_ballot_days = :min_ballot_days, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_body!

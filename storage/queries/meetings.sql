@@ -16,8 +16,8 @@ WHERE id = :id;
 UPDATE meetings SET began_at = :began_at, ended_at = :ended_at, last_business_at = :last_business_at WHERE id = :id;
 
 -- name: update_meeting_roll_state!
--- Save a meeting's quorum rule and the version of its roll. update_meeting leaves these columns alone.
-UPDATE meetings SET quorum = :quorum, roll_version = :roll_version WHERE id = :id;
+-- Save a meeting's quorum rule, the force of its decisions and the version of its roll. update_meeting leaves these columns alone.
+UPDATE meetings SET quorum = :quorum, legal_force = :legal_force, roll_version = :roll_version WHERE id = :id;
 
 -- name: delete_meeting!
 -- Delete a meeting. Its agenda, seats and guests must be deleted first.

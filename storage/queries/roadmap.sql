@@ -31,6 +31,12 @@ SELECT * FROM action_items_with_assignees WHERE meeting_id = :meeting_id AND sta
 SELECT * FROM action_items_with_assignees
 WHERE (phase IS NOT NULL OR project_id IS NOT NULL) AND state <> 'cancelled' ORDER BY due, id;
 
+-- name: list_done_by_repealed_decisions
+-- List the items that are done by a decision which has since been repealed, by due date.
+-- Full scan: nothing indexes so rare a case, and only its rows are loaded.
+SELECT * FROM action_items_with_assignees
+WHERE state = 'done' AND decision_id IN (SELECT id FROM decisions WHERE repealed_by_id IS NOT NULL) ORDER BY due, id;
+
 -- name: list_open_action_items
 -- List the published, open items by due date.
 -- Full scan: partial index of open action items.

@@ -147,8 +147,8 @@ class ChatFlows:
         await self._press_at("milestone-card", STAFF, 0)
         await self._press("milestone-delete", STAFF, "record-delete")
         await self._press("milestone-result", STAFF, "confirm-keep", "action-done")
-        await self._press_at("milestone-when", STAFF, 0)
-        await self._press("milestone-marked", STAFF, "action-today", "form-send-milestone_result")
+        await self._press_at("milestone-review", STAFF, 0)
+        await self._press("milestone-marked", STAFF, "form-send-milestone_result")
         await self._world.presses_keys(STAFF, "action-tell-now")
         self._keep("milestone-reached", MEMBER)
 
@@ -232,7 +232,7 @@ class ChatFlows:
         await self._world.presses_keys(MEMBER, "rsvp-coming")
         await self._wait(days=8, hours=6)
         self._keep_notice("meeting-reminder", MEMBER, "meeting-see-you", on=...)
-        self._keep_notice("ballot-result", MEMBER, "ballot-verdict-adopted")
+        self._keep_notice("ballot-result", MEMBER, "ballot-verdict-advisory-adopted")
 
     async def _change_plans(self) -> None:
         await self._open("meeting-eve", STAFF, ShowNextMeeting())

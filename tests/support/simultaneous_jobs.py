@@ -18,7 +18,7 @@ from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World, make_settings
 
 ORGANISERS = (users.ORGANISER, users.SECOND_ORGANISER)
-ADOPTED_NOTICE = f"Решение принято\n{absentee.QUESTION}"
+ADOPTED_NOTICE = f"Рекомендация принята\n{absentee.QUESTION}"
 RUN_OFF_NOTICE = "Нужен второй тур\nГде собраться?"
 ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
     announcements.ANNOUNCEMENT_TEXT,

@@ -138,6 +138,7 @@ class World(ChatDriver):
             rate_limiter: The outbound limiter; the default one never really waits.
             mail: The email sender, or None to run without email.
             is_first_start: Keep the cluster closed until an organiser signs in, as a real one is.
+                Nor has its assembly chosen the force of its decisions.
             database: An open database to use instead of the one that the engine under test has.
         """
         clock = clock or Clock()
@@ -173,8 +174,13 @@ class World(ChatDriver):
         if not is_first_start:
             opened = replace(app.context.cluster.get(), has_had_organiser=True)
             await database.transaction(lambda store: app.context.cluster.save(store, opened))
+            await world.choose_force()
         await app.telegram_startup.run_once()
         return world
+
+    async def choose_force(self) -> None:
+        """Let every body keep the force of its decisions, so that no form asks about it."""
+        await self.execute("UPDATE bodies SET has_chosen_force = 1 WHERE has_chosen_force = 0")
 
     async def restart(self) -> World:
         """Close the application and return a new world on the same data, clock and chats."""

@@ -23,7 +23,7 @@ UNCHECKED = {
     *("DeclineConsent", "DiscardHeldMessages", "GiveConsent", "InviteOrganiser", "NewDatePoll"),
     *("NewOpinionPoll", "RunJobAgain", "SendHeldMessages", "SetChatConnected"),
     *("SignOutEverywhere", "SwitchLanguage", "UndoRepeal", "CheckInAsGuest"),
-    *("SelectUnmarked", "SelectVoter", "SendAndChangeAnswer"),
+    *("SelectUnmarked", "SelectVoter"),
     *collect_items("crawl", "UNCHECKED"),
 }
 """They change no record in the crawl. A new route may need an entry in crawl/states.py."""

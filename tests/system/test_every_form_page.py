@@ -60,6 +60,7 @@ EXACT_ANSWERS = {
     "paper_invalid": "0",
     "paper_totals": "2 0 0",
     "poll_dates": "20.03.2026\n23.03.2026\n24.03.2026",
+    **collect_entries("crawl", "EXACT_ANSWERS"),
 }
 """For the fields that are checked against the meeting, or need several ticks."""
 EDITED_FIELDS = {

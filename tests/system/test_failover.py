@@ -101,7 +101,10 @@ async def play_round(
         for voter in voters:
             harness.telegram.press(voter, *prepared.vote_buttons[number, voter])
 
-    announcement, result = f"Объявление № {number}", f"Решение принято\nУтвердить смету № {number}"
+    announcement, result = (
+        f"Объявление № {number}",
+        f"Рекомендация принята\nУтвердить смету № {number}",
+    )
     harness.world.clock.current_time = START_TIME + timedelta(days=number)
     await advance_until(lambda: any(received(announcement)))
     owner = await bots.wait_for_owner()

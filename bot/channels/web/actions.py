@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 import secrets
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -17,6 +17,7 @@ from bot.channels.web.form_view import without_chat_step
 from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import (
     find_destination,
+    is_replaced,
     referring_url,
     returns_to_origin,
     to_status,
@@ -27,7 +28,7 @@ from bot.channels.web.screen_cache import SavedReply
 from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import SessionGuard, Visitor, read_form, read_form_field
 from bot.channels.web.unfinished_acts import with_outcome_on_top
-from bot.channels.web.urls import form_path
+from bot.channels.web.urls import form_path, to_path
 from bot.features.people.callbacks import GiveConsent
 from bot.framework.callbacks import read_stamp
 from bot.framework.feature import Command
@@ -50,6 +51,8 @@ from bot.runtime.inbound.reply import Reply
 from storage.database import Database, DatabaseUnavailableError
 
 _START_LINK_PATH = "/c/start/"
+_SECTION_FIELD_PREFIX = "typed:"
+"""Followed by its target, it names a section's field that is saved with the page."""
 
 
 @dataclass
@@ -72,12 +75,20 @@ class WebActions:
         )
 
     async def _return_with_text(
-        self, request: Request, visitor: Visitor, reply: Reply, path: str = ""
+        self,
+        request: Request,
+        visitor: Visitor,
+        reply: Reply,
+        path: str = "",
+        saved_targets: Collection[str] = (),
     ) -> Response:
-        """Show a reply as the status of the page, and put the typed text back into its field."""
+        """Show a reply as the status of the page, and put unsaved text back into its field."""
         viewer = await self.pages.read_as(visitor, basic_viewer)
         typed_text = await read_form_field(request, "typed")
         entered = {await read_form_field(request, "target"): typed_text}
+        for target, text in (await _read_section_fields(request)).items():
+            if target not in saved_targets:
+                entered[target] = text
         status = SavedReply(reply, viewer.access, entered=entered)
         self.pages.screens.set_status(visitor.session_key, status)
         return redirect(path or referring_url(request))
@@ -99,6 +110,8 @@ class WebActions:
         data = await read_form_field(request, "data")
         stamp = read_stamp(data)
         data = data.removesuffix(stamp) + await read_form_field(request, "date") + stamp
+        if response := await self._save_section_fields(request, visitor, data):
+            return response
         target = await read_form_field(request, "target")
         text = await read_form_field(request, "typed")
         if target and (text or await read_form_field(request, "may_be_empty")):
@@ -118,6 +131,31 @@ class WebActions:
         if is_consent and has_pending_step and not reply.refused:
             return await self.continue_after_sign_in(request, visitor)
         return await self.redirect_to_reply(request, visitor, reply)
+
+    async def _save_section_fields(
+        self, request: Request, visitor: Visitor, data: str
+    ) -> Response | None:
+        """Handle the fields that are saved with the page; return None if `data` is still to press.
+
+        It is not if a text is refused, or if it is only a field's own button or a link.
+        """
+        texts = await _read_section_fields(request)
+        replies: dict[str, Reply] = {}
+        for target, text in texts.items():
+            if not text:
+                continue
+            markup = html.escape(text, quote=False)
+            message = TextMessage(text, self.sessions.now(), markup, target=target)
+            reply = await self.handle(request, visitor, message)
+            if reply.refused:
+                return await self._return_with_text(request, visitor, reply, saved_targets=replies)
+            replies[target] = reply
+        if replies and data in {"", *texts}:
+            last_reply = list(replies.values())[-1]
+            return await self.redirect_to_reply(request, visitor, replies.get(data, last_reply))
+        if texts and self.dispatcher.is_read_only_callback(data):
+            return redirect(to_path(self.pages.app_context.renderer.codec, data))
+        return None
 
     async def continue_after_sign_in(self, request: Request, visitor: Visitor) -> Response:
         """Set the session cookie, and do what the visitor signed in for.
@@ -148,7 +186,9 @@ class WebActions:
         form = await read_form(request)
         fingerprint = "".join(f"{name}={value};" for name, value in form.multi_items())
         pressed = event.data if isinstance(event, ButtonPress) else type(event).__name__
-        fingerprint += request.url.query + pressed  # one post may make two events
+        fingerprint += request.url.query + pressed  # one post may make several events
+        if isinstance(event, TextMessage):
+            fingerprint += event.target
         if self.dispatcher.is_confidential(event):  # its hash is stored; votes are idempotent
             fingerprint = secrets.token_hex()
         try:
@@ -186,6 +226,8 @@ class WebActions:
         elif reply.rendered.blocks:
             find_url = partial(find_destination, reply=reply, origin=origin)
             url = await self.pages.read_as(visitor, find_url)
+            if url and is_replaced(self.pages.app_context.renderer.codec, reply, url):
+                reply = without_actions(reply)
         if reply.has_secret:  # a status is shown once, and "Back" must not reveal the choice
             screens.discard(visitor.session_key)
             url = url or "/"
@@ -231,6 +273,15 @@ class WebActions:
         is_edit = self.pages.app_context.forms[draft.form].form.is_edit
         saved = SavedReply(reply, access, origin, entered, draft.version, is_on_edit_form=is_edit)
         return redirect(screens.add(visitor.session_key, saved, path))
+
+
+async def _read_section_fields(request: Request) -> dict[str, str]:
+    """Return the text of each field that is saved with the page, by its target."""
+    texts = {}
+    for name in await read_form(request):
+        if name.startswith(_SECTION_FIELD_PREFIX):
+            texts[name.removeprefix(_SECTION_FIELD_PREFIX)] = await read_form_field(request, name)
+    return texts
 
 
 def build_incoming(visitor: Visitor, event: InboundEvent, fingerprint: str = "") -> IncomingUpdate:

@@ -72,6 +72,11 @@ class PageCard:
         return targets
 
     @property
+    def is_saved_with_page(self) -> bool:
+        """Whether it has a field that every action of the page submits, even as a section."""
+        return self.text_input is not None and self.text_input.is_saved_with_page
+
+    @property
     def is_only_file(self) -> bool:
         """Whether it is one file with the line that names it, so that its address is a download."""
         rendered = self.rendered

@@ -12,9 +12,10 @@ from starlette.requests import Request as HttpRequest
 from bot.channels.web import urls
 from bot.channels.web.cards import load_screen
 from bot.features.home.callbacks import ShowMenu
+from bot.framework.callbacks import CallbackCodec
 from bot.framework.rendered import RenderedButton
 from bot.framework.request import Request
-from bot.framework.screen import ButtonKind, Screen
+from bot.framework.screen import ButtonKind, Screen, Section
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.reply import Reply
 from storage.database import suppress_write_attempt
@@ -42,7 +43,8 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     """Return the local URL that shows a reply as its status; None if it needs its own page.
 
     The user returns to `origin`, with its query and page number, if the reply is that screen, one
-    of its sections or a short receipt. Any other card or list is shown at its own address.
+    of its sections, a screen that such a section replaces, or a short receipt.
+    Any other card or list is shown at its own address.
     """
     codec = request.app.renderer.codec
     source = reply.rendered.source
@@ -60,6 +62,9 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
             return url
         if codec.decode(source) in screen.section_callbacks:
             return f"{url}#{urls.to_anchor(codec, source)}"
+        for block in screen.flat_blocks:
+            if isinstance(block, Section) and codec.decode(source) in block.replaces:
+                return f"{url}#{urls.to_anchor(codec, codec.encode(block.callback))}"
     if not source:
         return None
     return urls.to_path(codec, source)
@@ -75,6 +80,12 @@ def returns_to_origin(request: Request, reply: Reply, origin: str) -> bool:
     if origin.startswith("/forms/"):
         return True
     return _load_or_empty(request, origin.partition("?")[0]).is_checklist
+
+
+def is_replaced(codec: CallbackCodec, reply: Reply, url: str) -> bool:
+    """Return whether the URL names a section that stands in for the reply's screen."""
+    anchor = url.partition("#")[2]
+    return bool(anchor) and anchor != urls.to_anchor(codec, reply.rendered.source)
 
 
 def _load_or_empty(request: Request, path: str) -> Screen:

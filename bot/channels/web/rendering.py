@@ -133,12 +133,14 @@ class PageRenderer:
         All its actions except Back and the tabs are then posted, because a link would drop the
         typed text.
         """
-        if not card.field_targets:
+        sections = [section for section in card.sections if section.is_saved_with_page]
+        if not (card.field_targets or sections):
             return {}
         posted = set()
-        for button in card.rendered.actions:
-            if button.kind not in {ButtonKind.BACK, ButtonKind.TAB}:
-                posted.add(button.data)
+        for part in (card, *sections):
+            for button in part.rendered.actions:
+                if button.kind not in {ButtonKind.BACK, ButtonKind.TAB}:
+                    posted.add(button.data)
 
         def is_link(data: str) -> bool:
             return data not in posted and self.dispatcher.is_read_only_callback(data)

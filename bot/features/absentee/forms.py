@@ -18,6 +18,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.ballots import forms as ballot_forms
 from bot.features.ballots import reading, review
+from bot.features.bodies.force_question import ask_force
 from bot.features.bodies.forms import ask_body, list_body_names
 from bot.framework.forms import questions
 from bot.framework.forms.callbacks import ChooseAnswer
@@ -191,6 +192,7 @@ def _find_unusable_deadlines(context: Context, draft: Draft) -> UnusableChoices:
 _BALLOT_QUESTIONS = (*ballot_forms.CONTENT_QUESTIONS, ballot_forms.REMOTE_PROCEDURE_QUESTION)
 _BODY_QUESTION = ask_body(BODY, counts_voters=True, tell=Tell.NEVER)
 _VOTE_QUESTIONS = (
+    ask_force(BODY),
     Question(
         DEADLINE,
         _parse_deadline,

@@ -11,6 +11,7 @@ from bot.features.assembly.models import AbsenteeVote, Ballot
 from bot.features.assembly.views import body_name
 from bot.features.ballots import forms as ballot_forms
 from bot.features.ballots import review as ballot_review
+from bot.features.bodies.force_question import FORCE
 from bot.features.people.reachability import describe_audience, warn_of_missed
 from bot.framework import sending_time
 from bot.framework.forms.engine import Answers, answers_to_submit
@@ -23,6 +24,7 @@ from bot.framework.screen import Marker, Screen, Text, lines
 _QUOTED_KEYS = (
     *ballot_review.QUOTED_KEYS,
     forms.BODY,
+    FORCE,
     forms.ITEM,
     forms.DEADLINE,
     forms.OPENS_AT,

@@ -21,6 +21,8 @@ from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.operations.unable_voters import find_unable_voters
 from bot.features.ballots import record
+from bot.features.bodies import force
+from bot.features.decisions.milestones import offer_buttons
 from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
 from bot.framework.forms.engine import Answers, QuestionNeededError
@@ -157,6 +159,7 @@ def add(request: Request, answers: Answers) -> int:
     """Save a new vote, open it if its time has come, and return its id. The caller sends it."""
     draft = draft_vote(request, answers)
     _check_length(request, draft)
+    force.save_answer(request, draft.body_id, answers)
     vote = request.store.meetings.add(
         replace(draft, ref=request.app.new_ref(), secretary_id=request.actor.id, ballots=())
     )
@@ -438,6 +441,7 @@ def tell_result(context: Context, vote: AbsenteeVote) -> None:
 
     for_members = views.result_notice(context, vote, outcomes)
     for_staff = for_members.prepend_buttons(*views.next_round_buttons(context, vote, outcomes))
+    for_staff = for_staff.append_buttons(*offer_buttons(context, vote.id))
     member_ids = set(store.bodies.list_member_ids(vote.body_id))
     roll_ids = store.absentee_votes.list_roll(vote.id).keys()
     everybody = _with_staff(context, Audience(member_ids | roll_ids))

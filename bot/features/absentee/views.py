@@ -373,19 +373,17 @@ def _describe_only_result(
 
 def _tell_only_result(context: Context, ballot: Ballot, outcome: Outcome) -> list[Block | None]:
     """Open a chat message with the verdict, above the resolution or else the question."""
-    news = verdict_and_bars.chat_verdict(ballot, outcome)
     words = show_question(ballot.question)
     if winners := winning_options(ballot, outcome):
         words = voted_resolution(ballot, winners)
-    if len(winners) == 1:
-        news = Text.of("result-tally", choice=news, votes=show_titles(winners))
+    winner = show_titles(winners) if len(winners) == 1 else None
     return [
-        Heading(news),
+        Heading(verdict_and_bars.chat_verdict(ballot, outcome, winner)),
         Group(
             lines(words, question_heading.summary(ballot)),
             status_and_terms.round_note(context, ballot),
         ),
-        verdict_and_bars.chat_numbers(ballot, outcome, if_final=Text("result-is-final")),
+        verdict_and_bars.chat_numbers(ballot, outcome),
     ]
 
 
@@ -398,11 +396,7 @@ def _tell_results(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[B
             return withdrawn_row(ballot)
         return Row(show_wording(ballot), short_result(ballot, outcomes[ballot.id]), link=link)
 
-    return [
-        Heading(Text("absentee-results-title")),
-        Table(vote.ballots, to_row),
-        status_and_terms.advisory_note(*vote.ballots),
-    ]
+    return [Heading(Text("absentee-results-title")), Table(vote.ballots, to_row)]
 
 
 def withdrawn_row(ballot: Ballot) -> Row:
@@ -485,10 +479,6 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
         summary = lines(opening, question_heading.summary(first))
         head = Heading(question_heading.title(first), email_kind(context, vote, title), summary)
         blocks = _describe_only_result(context, first, outcomes.get(first.id))
-    if len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says these itself
-        if is_unsigned:
-            blocks.append(Text("result-unsigned"))
-        blocks.append(status_and_terms.advisory_note(*vote.ballots))
     subject = Text.of("email-subject-results", questions=_name_questions(vote))
     return message.reworded_for_email(head, *blocks, subject=subject)
 

@@ -230,6 +230,12 @@ class ShowMinutes(Callback, tag="min"):
     """The id of the meeting or absentee vote."""
 
 
+class ShowDraftItem(Callback, tag="minitem"):
+    """Show an agenda item as the minutes will print it, with the ways to add to it."""
+
+    agenda_item_id: int
+
+
 class IssueMinutes(Callback, tag="minissue"):
     """Issue the minutes, or reissue them as a new edition."""
 

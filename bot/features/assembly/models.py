@@ -114,6 +114,8 @@ class Body:
     member_ids: tuple[int, ...] = ()
     """Its present members; empty for the general assembly, whose list is the register."""
     terms: VotingTerms = VotingTerms()
+    has_chosen_force: bool = False
+    """Whether staff have said what force its decisions have. Until then `terms` has the default."""
     notice_days: int = 14
     """How many calendar days ahead a meeting should be called."""
     min_ballot_days: int = 2
@@ -203,6 +205,8 @@ class Meeting:
     """When it last took a note, went on to an item, or opened or counted a ballot."""
     quorum: QuorumRule | None = None
     """The body's rule when its business began, or it was closed; None while the body's applies."""
+    legal_force: LegalForce | None = None
+    """The force of its decisions, which is fixed together with `quorum`."""
     roll_version: int | None = None
     """0 once its roll is fixed, and one more whenever newcomers are added; None before that."""
     minutes_body: str | None = None

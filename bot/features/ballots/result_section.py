@@ -22,7 +22,6 @@ from bot.features.ballots import question_heading, status_and_terms, verdict_and
 from bot.features.ballots.callbacks import ShowBallotVotes
 from bot.features.ballots.links import card_button, details_button
 from bot.features.decisions.wording import decision_source
-from bot.framework import dates
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -117,12 +116,8 @@ def _describe_recount(request: Request, ballot: Ballot) -> Text | None:
 
 
 def _verdict(request: Request, meeting: Meeting, ballot: Ballot, outcome: Outcome) -> Callout:
-    """Return the verdict with the day since when it holds, and the way to what follows from it."""
+    """Return the verdict, and the way to what follows from it."""
     callout = verdict_and_bars.verdict_callout(ballot, outcome)
-    if ballot.final_at and outcome.winners and not ballot.is_procedural:
-        since = Text.of("result-final-since", day=dates.local_day(request, ballot.final_at))
-        callout = verdict_and_bars.verdict_callout(ballot, outcome, since)
-
     buttons = []
     next_round = request.store.ballots.find_next_round(ballot.id)
     if next_round:

@@ -28,6 +28,7 @@ from bot.features.ballots.milestones import list_milestone_titles
 from bot.features.ballots.question_heading import always_states_rules
 from bot.features.ballots.sending_to_phones import voting_notice
 from bot.features.ballots.status_and_terms import describe_majority
+from bot.features.bodies import force_question
 from bot.features.decisions.wording import voted_resolution
 from bot.features.people.reachability import list_unable_to_vote
 from bot.framework import dates
@@ -106,19 +107,35 @@ def build_review(
 
     The caller adds the cards, and who votes and when. `answers` are those that will be submitted.
     """
+    body = request.store.bodies.get(meeting.body_id)
+    legal_force = (
+        meeting.legal_force or force_question.apply_answer(body, answers).terms.legal_force
+    )
+    may_change_force = request.actor.is_organiser and not (
+        meeting.legal_force or body.cancel_reason
+    )
+    is_motion = answers.get(forms.KIND) == BallotKind.MOTION
+
+    def list_buttons(draft: Draft) -> list[Button]:
+        buttons = _offer_options(draft) if is_motion else []
+        if may_change_force and not ballot.is_procedural:
+            buttons.append(force_question.change_button(body, draft))
+        return buttons
+
     review = Review(
         question,
-        summary=_describe_rules(request, meeting, ballot),
+        summary=_describe_rules(request, meeting, ballot, legal_force),
+        buttons=list_buttons,
         under_answers=_describe_usual_resolution(ballot, answers),
         edits=_EDITS,
         quoted_keys=QUOTED_KEYS,
         warnings=_list_warnings(request, meeting, ballot),
     )
-    if answers.get(forms.KIND) != BallotKind.MOTION:
+    if not is_motion:
         return review
     if "?" in ballot.question or "\n" in ballot.question:  # it may have been meant as a choice
         review = replace(review, warnings=[*review.warnings, Text("ballot-warn-no-options")])
-    return replace(review, buttons=_offer_options)
+    return review
 
 
 def _describe_usual_resolution(ballot: Ballot, answers: Answers) -> Text | None:
@@ -134,15 +151,17 @@ def _offer_options(draft: Draft) -> list[Button]:
     return [Button(Text("ballot-give-options"), make_choice, row=FIRST_EDIT_ROW)]
 
 
-def _describe_rules(context: Context, meeting: Meeting, ballot: Ballot) -> Value:
+def _describe_rules(
+    context: Context, meeting: Meeting, ballot: Ballot, legal_force: LegalForce
+) -> Value:
     """State the legal force that papers will print, the quorum, the majority and the milestone."""
     terms = apply_body_terms(ballot, get_meeting_terms(context, meeting))
     eligible = len(list_voter_ids(context, meeting, ballot))
     needed = quorum_needed(terms.quorum, eligible)
     effects = []
-    is_on_card = meeting.is_remote and terms.legal_force is LegalForce.ADVISORY
+    is_on_card = meeting.is_remote and legal_force is LegalForce.ADVISORY
     if not (ballot.is_procedural or is_on_card):
-        effects.append(_LEGAL_FORCES[terms.legal_force])
+        effects.append(_LEGAL_FORCES[legal_force])
     if ballot.milestone_id:
         title = list_milestone_titles(context).get(ballot.milestone_id, "")
         effects.append(Text.of("ballot-review-milestone", title=title))

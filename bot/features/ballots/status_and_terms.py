@@ -76,6 +76,11 @@ _PROCEDURAL_VERDICT_LABELS = _VERDICT_LABELS | {
     Verdict.ADOPTED: Text("ballot-verdict-procedural-adopted"),
     Verdict.NOT_ADOPTED: Text("ballot-verdict-procedural-not_adopted"),
 }
+_ADVISORY_VERDICT_LABELS = _VERDICT_LABELS | {
+    Verdict.ADOPTED: Text("ballot-verdict-advisory-adopted"),
+    Verdict.NOT_ADOPTED: Text("ballot-verdict-advisory-not_adopted"),
+    Verdict.ORDERED: Text("ballot-verdict-advisory-ordered"),
+}
 _VERDICT_TONES: dict[Verdict, StatusTone] = {Verdict.ADOPTED: "good", Verdict.NOT_ADOPTED: "bad"}
 _PUBLICITY_TEXTS = {
     Procedure.OPEN: Text("ballot-publicity-open"),
@@ -125,9 +130,20 @@ def status(ballot: Ballot) -> Status:
     if ballot.mismatches:
         return Status(Text("ballot-altered-title"), "bad")
     verdict = verdict_text(ballot, ballot.verdict)
-    if ballot.awaits_signature and ballot.verdict is not Verdict.NO_QUORUM:
-        return Status(Text.of("ballot-state-unsigned", verdict=verdict), "warning")
+    if _is_unsigned(ballot):
+        return Status(mark_if_unsigned(ballot, verdict), "warning")
     return Status(verdict, _VERDICT_TONES.get(ballot.verdict, "neutral"))
+
+
+def _is_unsigned(ballot: Ballot) -> bool:
+    return ballot.awaits_signature and ballot.verdict is not Verdict.NO_QUORUM
+
+
+def mark_if_unsigned(ballot: Ballot, verdict: Text) -> Text:
+    """Return a result's one line of status: its verdict, and that it awaits a signature."""
+    if _is_unsigned(ballot):
+        return Text.of("ballot-state-unsigned", verdict=verdict)
+    return verdict
 
 
 def unsent_status(context: Context, vote: Meeting) -> Status:
@@ -148,21 +164,22 @@ def cancelled_callout(reason: str) -> Callout:
 def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
     if ballot.is_procedural:
         return _PROCEDURAL_VERDICT_LABELS[verdict]
+    if is_advisory(ballot):
+        return _ADVISORY_VERDICT_LABELS[verdict]
     return _VERDICT_LABELS[verdict]
 
 
-def advisory_note(*ballots: Ballot) -> Text | None:
-    """Say that the results of these ballots are only recommendations; None unless all are.
+def is_advisory(ballot: Ballot) -> bool:
+    return ballot.terms.legal_force is LegalForce.ADVISORY and not ballot.is_procedural
 
-    It passes over a ballot that decides nothing (a procedural, cancelled or inquorate one), and
-    over a prepared one, whose rules are not fixed yet.
+
+def advisory_note(*ballots: Ballot) -> Text | None:
+    """Say that these ballots will only recommend; None unless all the open ones will.
+
+    A prepared ballot's rules are not fixed yet, and a counted one says so in its verdict.
     """
-    forces = set()
-    for ballot in ballots:
-        is_void = ballot.cancel_reason or ballot.verdict is Verdict.NO_QUORUM
-        if ballot.opened_at and not (is_void or ballot.is_procedural):
-            forces.add(ballot.terms.legal_force)
-    if forces == {LegalForce.ADVISORY}:
+    deciding = [ballot for ballot in ballots if ballot.is_open and not ballot.is_procedural]
+    if deciding and all(map(is_advisory, deciding)):
         return Text("ballot-is-advisory")
     return None
 

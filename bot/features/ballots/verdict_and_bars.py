@@ -95,21 +95,32 @@ def count_unfilled(ballot: Ballot, outcome: Outcome) -> int:
     return 0
 
 
-def chat_verdict(ballot: Ballot, outcome: Outcome) -> Text:
+def chat_verdict(ballot: Ballot, outcome: Outcome, winner: Text | None = None) -> Text:
+    """Return a result's one line of status, with the option that has won if that is given."""
     if ballot.cancel_reason:
         return Text("ballot-state-cancelled")
     if ballot.mismatches:
         return Text("ballot-altered-title")
+    verdict = _word_verdict(ballot, outcome)
+    if winner:
+        verdict = Text.of("result-tally", choice=verdict, votes=winner)
+    return status_and_terms.mark_if_unsigned(ballot, verdict)
+
+
+def _word_verdict(ballot: Ballot, outcome: Outcome) -> Text:
     if unfilled := count_unfilled(ballot, outcome):
         elected = len(outcome.winners)
-        return Text.of("result-partly-elected", count=elected, of=ballot.seats, unfilled=unfilled)
+        news = Text.of("result-partly-elected", count=elected, of=ballot.seats, unfilled=unfilled)
+        if status_and_terms.is_advisory(ballot):
+            return Text.of("result-as-recommendation", verdict=news)
+        return news
     verdict = status_and_terms.verdict_text(ballot, outcome.verdict)
     if ballot.is_procedural:
         return verdict
     return Text.of("result-news", verdict=outcome.verdict.value, label=verdict)
 
 
-def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = None) -> Block:
+def chat_numbers(ballot: Ballot, outcome: Outcome) -> Block:
     """Return what a chat shows under the verdict and the resolution."""
     blocks: list[Block | None] = [*bar_blocks(ballot, outcome)]
     is_unvoted = [not outcome.tallies[key] for key in list_ordered_keys(ballot, outcome)]
@@ -127,12 +138,8 @@ def chat_numbers(ballot: Ballot, outcome: Outcome, *, if_final: Text | None = No
     numbers = lines(
         _describe_turnout(ballot, outcome), *list_turnout_notes(ballot, outcome), *explanations
     )
-    force = lines(
-        _describe_force(ballot, outcome) or if_final,
-        status_and_terms.advisory_note(ballot),
-        _describe_check_code(ballot),
-    )
-    return ChatOnly(*blocks, numbers, force)
+    cancelled = Text("result-cancelled") if ballot.cancel_reason else None
+    return ChatOnly(*blocks, numbers, lines(cancelled, _describe_check_code(ballot)))
 
 
 def election_aloud(ballot: Ballot, outcome: Outcome, silent_names: Sequence[str]) -> list[Block]:
@@ -154,8 +161,7 @@ def election_aloud(ballot: Ballot, outcome: Outcome, silent_names: Sequence[str]
         notes = [Text.of("result-silent-names", names="; ".join(silent_names))]
     _votes, *ties = _explain_verdict(ballot, outcome)
     turnout = _describe_turnout(ballot, outcome)
-    force = [_describe_force(ballot, outcome), status_and_terms.advisory_note(ballot)]
-    return [*blocks, ChatOnly(lines(*ties, turnout, *notes, *force))]
+    return [*blocks, ChatOnly(lines(*ties, turnout, *notes))]
 
 
 def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block]]:
@@ -170,25 +176,23 @@ def worded_result(ballot: Ballot, outcome: Outcome) -> tuple[Callout, list[Block
     return verdict, result_blocks(ballot, outcome)[1:]
 
 
-def verdict_callout(ballot: Ballot, outcome: Outcome, ending: Text | None = None) -> Callout:
-    """Return the verdict, the resolution, and a sentence on the votes and on what comes next."""
+def verdict_callout(ballot: Ballot, outcome: Outcome) -> Callout:
+    """Return the verdict, the resolution, and a sentence on the votes."""
     if ballot.mismatches:
         return altered_callout()
     if ballot.cancel_reason:
         long_motion = None if ballot.options else _find_quotation(ballot, outcome)
         title = Text("ballot-state-cancelled")
-        return Callout("neutral", title, long_motion, _describe_force(ballot, outcome))
+        return Callout("neutral", title, long_motion, Text("result-cancelled"))
     explanation = _explain_verdict(ballot, outcome)
     if unfilled := count_unfilled(ballot, outcome):
         explanation.append(Text.of("result-empty-seats", count=unfilled))
-    explanation += [
-        _describe_force(ballot, outcome),
-        ending,
-        status_and_terms.advisory_note(ballot),
-    ]
+    if outcome.verdict is Verdict.NO_QUORUM:
+        explanation.append(Text("result-undecided"))
+    verdict = status_and_terms.verdict_text(ballot, outcome.verdict)
     return Callout(
         _choose_tone(ballot, outcome),
-        status_and_terms.verdict_text(ballot, outcome.verdict),
+        status_and_terms.mark_if_unsigned(ballot, verdict),
         quote=_find_quotation(ballot, outcome),
         text=sentences(*explanation),
     )
@@ -260,17 +264,6 @@ def has_threshold(ballot: Ballot) -> bool:
     if ballot.is_ranked:
         return False
     return bool(ballot.seats) and ballot.terms.threshold is not Threshold.PLURALITY
-
-
-def _describe_force(ballot: Ballot, outcome: Outcome) -> Text | None:
-    """Say how settled a result is; None once it is final."""
-    if ballot.cancel_reason:
-        return Text("result-cancelled")
-    if outcome.verdict is Verdict.NO_QUORUM:
-        return Text("result-undecided")
-    if ballot.final_at:
-        return None
-    return Text("result-unsigned")
 
 
 def list_ordered_keys(ballot: Ballot, outcome: Outcome) -> list[str]:

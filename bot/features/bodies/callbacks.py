@@ -15,3 +15,9 @@ class NewBody(Callback, tag="bodynew"):
 
 class ShowBodyMeetings(Callback, tag="bodymtgs"):
     body_id: int
+
+
+class ApplyForce(Callback, tag="bodyforce"):
+    """Gives a meeting's typed resolutions the force that its body has now."""
+
+    meeting_id: int

@@ -198,15 +198,17 @@ def to_answers(body: Body) -> Answers:
 
 
 def apply_answers(body: Body, answers: Answers) -> Body:
+    legal_force = LegalForce(answers[LEGAL_FORCE])
     return replace(
         body,
+        has_chosen_force=body.has_chosen_force or legal_force is not body.terms.legal_force,
         name=answers.get(NAME, body.name),
         member_ids=tuple(picked_ids(answers.get(MEMBERS, ""))),
         terms=VotingTerms(
             QuorumRule(answers[QUORUM]),
             Threshold(answers[THRESHOLD]),
             ThresholdBase(answers[BASE]),
-            LegalForce(answers[LEGAL_FORCE]),
+            legal_force,
         ),
         notice_days=int(answers[NOTICE_DAYS]),
         min_ballot_days=int(answers[BALLOT_DAYS]),

@@ -15,8 +15,8 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.policies import BODY_POLICY, may_see
 from bot.features.assembly.views import body_name, show_meeting
-from bot.features.bodies import elections, forms, services, views, winners
-from bot.features.bodies.callbacks import NewBody, ShowBody, ShowBodyMeetings
+from bot.features.bodies import elections, force, forms, services, views, winners
+from bot.features.bodies.callbacks import ApplyForce, NewBody, ShowBody, ShowBodyMeetings
 from bot.features.home.views import menu_button
 from bot.framework.callbacks import LongJob
 from bot.framework.dates import local_day, month_and_year, with_days_as_details
@@ -134,6 +134,7 @@ def show_body(request: Request, body: Body) -> Screen:
 
     edit = None
     if may_manage:
+        blocks = [*force.offer_to_apply(request, body, meetings), *blocks]
         edit = Button(Text("record-edit"), EditRecord.of(body))
     rules = views.list_rules(body, sum(member.votes for member in members))
     blocks.append(Aside(Heading(Text("body-rules"), link=edit), *rules))
@@ -151,6 +152,23 @@ def show_body(request: Request, body: Body) -> Screen:
         latest = callbacks.ShowBallot(max(body.election_ids.values()))
         buttons.append(Button(Text("body-election"), latest))
     return card(request, body, *blocks, heading=views.heading(body, members), buttons=buttons)
+
+
+def _show_body_of(request: Request, meeting: Meeting) -> Screen:
+    return show_body(request, BODY.get(request, meeting.body_id))
+
+
+def _list_present_force(request: Request, meeting: Meeting) -> list[object]:
+    return [request.store.bodies.get(meeting.body_id).terms.legal_force]
+
+
+@routes.button(
+    ApplyForce, permission=Permission.MANAGE, refresh=_show_body_of, rests_on=_list_present_force
+)
+def apply_force(request: Request, meeting: Meeting) -> Screen:
+    force.apply_to(request, BODY.get(request, meeting.body_id), meeting)
+    request.audit("force applied", meeting=meeting.id)
+    return _show_body_of(request, meeting).prepend(Text("record-saved"))
 
 
 def _meeting_buttons(body: Body, meetings: Sequence[Meeting]) -> list[Button]:

@@ -69,7 +69,7 @@ def save(context: Context, old: Body, new: Body) -> None:
     if new.name != old.name:
         check_name_is_free(context, new)
         _log(context, Act.BODY_RENAMED, new)
-    if replace(new, name=old.name, member_ids=old.member_ids) != old:
+    if _list_rules(new) != _list_rules(old):
         act = Act.RULES_CHANGED if new.is_assembly else Act.BODY_RULES_CHANGED
         _log(context, act, new)
         for ballot in context.store.ballots.list_prepared():  # they follow the rules
@@ -77,6 +77,10 @@ def save(context: Context, old: Body, new: Body) -> None:
     if set(new.member_ids) != set(old.member_ids):
         change_members(context, replace(old, name=new.name), new.member_ids, Act.BODY_JOINED)
     context.store.bodies.update(new)
+
+
+def _list_rules(body: Body) -> list[object]:
+    return [body.terms, body.notice_days, body.min_ballot_days]
 
 
 def delete(context: Context, body: Body) -> None:

@@ -113,5 +113,8 @@ def list_rules(body: Body, voter_count: int) -> list[Text]:
     majority = Text.of("body-rule-majority", threshold=str(terms.threshold), base=str(terms.base))
     notice = Text.of("body-rule-notice", days=body.notice_days)
     ballot = Text.of("body-rule-ballot", days=body.min_ballot_days)
-    force = Text.of("body-rule-force", force=str(terms.legal_force))
-    return [lines(quorum, majority), lines(notice, ballot), force]
+    return [lines(quorum, majority), lines(notice, ballot), describe_force(body)]
+
+
+def describe_force(body: Body) -> Text:
+    return Text.of("body-rule-force", force=str(body.terms.legal_force))

@@ -13,6 +13,18 @@ class UndoRepeal(Callback, tag="unrepeal"):
     decision_id: int
 
 
+class CompleteMilestone(Callback, tag="decstep"):
+    """Ask which milestone a decision completes, and close it."""
+
+    decision_id: int
+
+
+class ChooseCompletingDecision(Callback, tag="decsteps"):
+    """List the decisions of a meeting that may complete a milestone."""
+
+    minutes_id: int
+
+
 class WithdrawDissent(Callback, tag="undissent"):
     ballot_id: int
     acting_for: int

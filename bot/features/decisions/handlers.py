@@ -1,20 +1,27 @@
-"""The routes of the register of decisions, its export, and repeals."""
+"""The routes of the register of decisions, its export, repeals and completed milestones."""
 
 from __future__ import annotations
 
 from functools import partial
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision
+from bot.features.assembly.models import ASSEMBLY_ID, Body, Decision, LegalForce, Meeting
 from bot.features.assembly.policies import DECISION_POLICY
-from bot.features.decisions import dissents, page, register
-from bot.features.decisions.callbacks import RepealDecision, UndoRepeal
+from bot.features.decisions import dissents, milestones, page, register
+from bot.features.decisions.callbacks import (
+    ChooseCompletingDecision,
+    CompleteMilestone,
+    RepealDecision,
+    UndoRepeal,
+)
 from bot.features.decisions.wording import (
     citation,
     decision_source,
     decision_text,
+    get_legal_force,
     minutes_and_clause,
 )
+from bot.features.roadmap import news
 from bot.framework.feature import Feature, MenuSection, merge_features
 from bot.framework.forms.engine import Answers, Form
 from bot.framework.forms.questions import in_user_language, pick, picked_ids
@@ -69,7 +76,28 @@ def show_decision(request: Request, decision: Decision) -> Screen:
 def cite_decision(context: Context, decision_id: int) -> Row:
     decision = context.store.decisions.get(decision_id)
     link = callbacks.ShowDecision(decision.id)
-    return Row(citation(context, decision), [decision_text(decision)], link)
+    words = decision_text(decision)
+    if get_legal_force(context, decision) is LegalForce.ADVISORY:
+        words = Text.of("resolution-advisory", text=words)
+    return Row(citation(context, decision), [words], link)
+
+
+@routes.page(ChooseCompletingDecision, permission=Permission.MANAGE, path="/minutes/{}/milestone")
+def show_completing_decisions(request: Request, minutes: Meeting) -> Screen:
+    return milestones.choice_screen(request, minutes)
+
+
+@routes.form(
+    CompleteMilestone,
+    milestones.FORM,
+    permission=Permission.MANAGE,
+    refresh=show_decision,
+    initial=milestones.propose_day,
+    preview=milestones.review,
+    sending_jobs=[news.JOB],
+)
+def submit_milestone(request: Request, decision: Decision, answers: Answers) -> Screen:
+    return milestones.mark(request, decision, answers)
 
 
 def _repeal_button(request: Request, decision: Decision) -> Button | None:
@@ -144,6 +172,9 @@ def undo_repeal(request: Request, decision: Decision) -> Screen:
 def _save_repeal(request: Request, decision: Decision, repealed_by_id: int | None) -> Screen:
     request.store.decisions.save_repeal(decision.id, repealed_by_id)
     request.audit("repeal saved", decision=decision.id, repealed_by=repealed_by_id)
+    for milestone in request.store.action_items.list_milestones():
+        if milestone.decision_id == decision.id:
+            request.redraw_cards(milestone)
     return show_decision(request, request.store.decisions.get(decision.id))
 
 

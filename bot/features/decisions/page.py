@@ -10,7 +10,7 @@ from bot.features.assembly.models import AgendaItem, Ballot, Decision, Dissent, 
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.votes import load_own_box
 from bot.features.assembly.views import altered_callout, show_meeting
-from bot.features.decisions import views, wording
+from bot.features.decisions import milestones, views, wording
 from bot.framework.callbacks import Callback
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -52,6 +52,7 @@ def decision_screen(request: Request, decision: Decision, repeal_button: Button 
     if decision.repealed_by_id is not None:
         blocks.append(_repeal_callout(request, store.decisions.get(decision.repealed_by_id)))
     blocks.append(_adoption_callout(request, decision))
+    blocks += milestones.milestone_callouts(request, decision)
 
     subject: Ballot | AgendaItem
     if ballot := decision.ballot:
@@ -105,14 +106,8 @@ def _adoption_callout(request: Request, decision: Decision) -> Callout:
         buttons.append(extract.as_primary())
     buttons.append(Button(Text("decision-minutes"), callbacks.ShowMinutes(decision.meeting_id)))
 
-    if ballot := decision.ballot:
-        title = Text("decision-adopted")
-        text = _LEGAL_FORCE_SENTENCES[ballot.terms.legal_force]
-    else:
-        title = Text("decision-adopted-without-vote")
-        minutes = request.store.minutes
-        content = minutes.load_content(minutes.get_latest(decision.meeting_id))
-        text = _LEGAL_FORCE_SENTENCES[content.legal_force]
+    title = Text("decision-adopted") if decision.ballot else Text("decision-adopted-without-vote")
+    text = _LEGAL_FORCE_SENTENCES[wording.get_legal_force(request, decision)]
     if decision.repealed_by_id:
         return Callout("neutral", title, text=text, buttons=buttons)
     return Callout("good", title, text=text, buttons=buttons)

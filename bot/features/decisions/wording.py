@@ -18,6 +18,7 @@ from bot.features.assembly.models import (
     Ballot,
     Bilingual,
     Decision,
+    LegalForce,
     Option,
     Outcome,
     Verdict,
@@ -160,6 +161,14 @@ def decision_text(decision: Decision) -> Text:
     if decision.ballot:
         return decision_title(decision)
     return typed_resolution(decision.text or "", decision.correction)
+
+
+def get_legal_force(context: Context, decision: Decision) -> LegalForce:
+    """Return that of its ballot or, if it was typed, that of its minutes."""
+    if decision.ballot:
+        return decision.ballot.terms.legal_force
+    minutes = context.store.minutes
+    return minutes.load_content(minutes.get_latest(decision.meeting_id)).legal_force
 
 
 def outcome_text(ballot: Ballot, outcome: Outcome) -> Text:

@@ -269,7 +269,7 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
         outcome = ballots.count(context, ballot)
         result = absentee_views.short_result(_with_public_options(ballot), outcome)
         blocks.append(lines(question, round_note(context, ballot), *result))
-    blocks += [_describe_rest(published), advisory_note(*published)]
+    blocks.append(_describe_rest(published))
     return screen(*blocks, buttons=[_open_button(context, meeting)])
 
 

@@ -17,5 +17,8 @@ Staff can file an item as its sender's answer to a request, such as an RSVP. It 
 for that: `choices` finds the possible answers through `Responding.filing` of each record type.
 `filing` applies one, and stores with the item what is needed to undo it.
 
+`open_requests` tells a sender, and staff, which invitations, polls and ballots her words leave as
+they were.
+
 People also write confidential answers in a message. `confidential` keeps those out of emails.
 """

@@ -179,7 +179,7 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
         caption = by_channel(elsewhere=Text("inbox-thread"))
         conversation.append(Heading(caption, link=Button(link.kind, link.show)))
     conversation.append(views.thread(request, item, request.store.inbox.list_answers(item.id)))
-    blocks = views.with_context(item, conversation)
+    blocks = views.with_context(request, item, conversation)
     blocks.append(views.describe_filing(request, item, choices))
     blocks += views.filing_part(request, item, choices).blocks
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from bot.features.home.callbacks import ShowTasks
 from bot.features.home.my_tasks import count_tasks
 from bot.features.home.views import menu_button, person_name
-from bot.features.inbox import callbacks, confidential
+from bot.features.inbox import callbacks, confidential, open_requests
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import (
     VOTING_TYPES,
@@ -180,7 +180,9 @@ def item_heading(item: InboxItem, link: SubjectLink | None) -> Heading:
     )
 
 
-def with_context(item: InboxItem, content: Sequence[Block | None]) -> list[Block | None]:
+def with_context(
+    context: Context, item: InboxItem, content: Sequence[Block | None]
+) -> list[Block | None]:
     """Put an item's words between what staff must know before and after reading them."""
     blocks: list[Block | None] = []
     if item.is_unverified:
@@ -191,6 +193,8 @@ def with_context(item: InboxItem, content: Sequence[Block | None]) -> list[Block
     blocks += content
     if item.subject_type in VOTING_TYPES:
         blocks.append(Text("inbox-cannot-vote"))
+    elif item.state is ItemState.OPEN:
+        blocks.append(open_requests.name_open_ballots(context, item.person_id))
     return blocks
 
 
@@ -326,7 +330,7 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     filing = filing_part(context, item, choices)
     notice = screen(
         heading,
-        *with_context(item, [text, replace(thread(context, item, ()), items=answers)]),
+        *with_context(context, item, [text, replace(thread(context, item, ()), items=answers)]),
         filed_as,
         Text("inbox-reply-goes-to-sender"),
         *filing.blocks,
@@ -373,8 +377,8 @@ def offer(request: Request, held: InboxItem) -> Screen:
     None is then blue: only the sender knows what the message is for. A part's `Closing`, such as
     a warning, always stays.
 
-    A member with tasks is led to them. An organiser always gets the menu: her text may be a
-    question, such as "Who has not voted?", which none of the jobs answers.
+    A member is led to what she can answer, and to her tasks. An organiser always gets the menu:
+    her text may be a question, such as "Who has not voted?", which none of the jobs answers.
     """
     if warning := find_reply_warning(request, held):
         return _offer_of_reply(request, held, warning)
@@ -394,13 +398,14 @@ def offer(request: Request, held: InboxItem) -> Screen:
 
     task_count = 0
     if request.has_permission(Permission.READ) and not request.actor.is_organiser:
+        reminder = open_requests.remind_sender(request, held.person_id)
+        blocks += reminder.blocks
+        buttons += reminder.buttons
         task_count = count_tasks(request)
     if task_count:
         buttons.append(Button(Text.of("inbox-tasks", count=task_count), ShowTasks()).as_fallback())
     else:
         buttons.append(menu_button())
-    if task_count and not parts.blocks:
-        blocks.append(Text("inbox-offer-tasks"))
     source = callbacks.SendToOrganisers(held.id)
     return screen(*blocks, buttons=buttons, source=source).marked(Marker.MESSAGE)
 
@@ -435,13 +440,17 @@ def receipt(request: Request, item: InboxItem) -> Screen:
     The receipt repeats nothing of the message, which may be a forged email.
     """
     headline = Text("inbox-sent-from-page") if request.sender.session else Text("inbox-sent")
-    blocks = [headline]
+    blocks: list[Block] = [headline]
     buttons = []
     if item.subject_type in VOTING_TYPES:
         link = find_subject_link(request, item.subject)
         if link is not None:
             blocks.append(Text("inbox-not-a-vote"))
             buttons.append(Button(Text("inbox-to-ballot"), link.show).as_primary())
+    elif item.subject is None:
+        reminder = open_requests.remind_sender(request, item.person_id)
+        blocks += reminder.blocks
+        buttons += reminder.buttons
     confidentiality = confidential.find_for_subject(request, item)
     answer_buttons = _list_confidential_buttons(request, item)
     if confidentiality and answer_buttons:

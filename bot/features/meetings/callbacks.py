@@ -23,10 +23,5 @@ class ChangeAfterMessage(Callback, tag="mtgtypedmove"):
     is_cancelling: int = 0
 
 
-class SendAndChangeAnswer(Callback, tag="mtgtypedrsvp"):
-    meeting_id: int
-    inbox_item_id: int
-
-
 class AskWhereToVote(Callback, tag="votewhere"):
     pass

@@ -14,6 +14,7 @@ from bot.features.assembly.models import (
     Meeting,
     MeetingFormat,
 )
+from bot.features.bodies.force_question import ask_force
 from bot.features.bodies.forms import ask_body, list_body_names, picked_body_id
 from bot.features.meetings import rules
 from bot.features.meetings.agenda.parser import decode_agenda, format_agenda
@@ -369,6 +370,7 @@ MEETING_FORM = Form(
         _where_question(PLACE, _parse_place, _has_hall),
         _where_question(LINK, lambda text, _context: _parse_link(text), _is_online),
         AGENDA_QUESTION,
+        ask_force(BODY),
         questions.files(FILES),
         _pick_officer(CHAIR),
         _pick_officer(SECRETARY),

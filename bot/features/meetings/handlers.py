@@ -11,6 +11,8 @@ from bot.features.assembly.models import Body, Meeting
 from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, limiting_guest_id
 from bot.features.assembly.views import body_name
+from bot.features.bodies import force_question
+from bot.features.bodies.views import describe_force
 from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.meetings import forms, keys, lists, menu_part, papers, services, typed_text, views
@@ -24,15 +26,21 @@ from bot.features.meetings.attendance import replies
 from bot.features.meetings.attendance.rules import takes_rsvps
 from bot.features.meetings.callbacks import ShowNextMeeting, ShowPastMeetings
 from bot.features.meetings.card import meeting_card, next_meeting_screen
+from bot.features.meetings.hall import (
+    draft_item,
+    paper_count,
+    tasks,
+    typed_resolutions,
+    who_was_there,
+)
 from bot.features.meetings.hall import handlers as hall_handlers
-from bot.features.meetings.hall import paper_count, tasks, who_was_there
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.features.polls import services as polls
 from bot.features.polls.models import Poll
 from bot.features.polls.tally import find_meeting_id
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
-from bot.framework.forms.engine import PRESET_KEY, Answers, ParseContext, merge
+from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, ParseContext, merge
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -58,6 +66,7 @@ from bot.framework.screen import (
     Marker,
     Screen,
     Text,
+    lines,
     screen,
 )
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
@@ -234,9 +243,21 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     meeting = forms.from_answers(answers)
     body = request.store.bodies.get(meeting.body_id)
     name = body_name(body)
+    legal_force = describe_force(force_question.apply_answer(body, answers))
+
+    def list_buttons(draft: Draft) -> list[Button]:
+        return [force_question.change_button(body, draft)]
+
     if meeting.ends_at <= request.now:
         question = Text.of("meeting-review-past", body=name)
-        return Review(question, Text("meeting-preview-past"), edits=_EDITS)
+        summary = lines(Text("meeting-preview-past"), legal_force)
+        return Review(
+            question,
+            summary,
+            edits=_EDITS,
+            quoted_keys=[force_question.FORCE],
+            buttons=list_buttons,
+        )
 
     member_ids = request.store.bodies.list_member_ids(body.id)
     addressed = Text.of("meeting-review-body", body=name)
@@ -255,7 +276,8 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     day = short_day(request, local_day(request, meeting.starts_at))
     return Review(
         Text.of("meeting-review", body=name, day=day),
-        Text.of("meeting-review-audience", audience=audience, quorum=quorum),
+        lines(Text.of("meeting-review-audience", audience=audience, quorum=quorum), legal_force),
+        buttons=list_buttons,
         cards=commonest_notice,
         edits=_EDITS,
         quoted_keys=quoted_keys,
@@ -354,6 +376,8 @@ FEATURE = merge_features(
         agenda_handlers.FEATURE,
         hall_handlers.FEATURE,
         paper_count.FEATURE,
+        typed_resolutions.FEATURE,
+        draft_item.FEATURE,
         who_was_there.FEATURE,
         typed_text.FEATURE,
         tasks.FEATURE,

@@ -28,6 +28,7 @@ from bot.features.assembly.operations.past_members import list_members_at
 from bot.features.assembly.operations.roll import fix_roll, list_invited_ids, list_seats
 from bot.features.assembly.operations.times import follow_edit
 from bot.features.assembly.policies import may_see
+from bot.features.bodies import force
 from bot.features.meetings import forms, keys, rules, views
 from bot.features.meetings.agenda import services as item_services
 from bot.features.meetings.agenda.parser import decode_agenda
@@ -163,6 +164,7 @@ def check_may_meet(context: Context, body_id: int) -> None:
 def add(request: Request, answers: Answers) -> int:
     meeting = replace(forms.from_answers(answers), ref=request.app.new_ref())
     check_may_meet(request, meeting.body_id)
+    force.save_answer(request, meeting.body_id, answers)
     meeting = request.store.meetings.add(meeting)
     _save(request, meeting, answers, old=None)
     return meeting.id
@@ -246,7 +248,7 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
         meetings.check_may_be_dated(request, old, meeting.starts_at)
     is_postponed = meeting.starts_at != old.starts_at and meeting.ends_at > request.now
     if not has_begun and (is_postponed or meeting.body_id != old.body_id):
-        meeting = replace(meeting, closed_at=None, quorum=None, roll_version=None)
+        meeting = replace(meeting, closed_at=None, quorum=None, legal_force=None, roll_version=None)
         request.store.meetings.save_roll_state(meeting)
     follow_moved_meeting(request, old, meeting)
     _save(request, meeting, answers, old=old)

@@ -1,4 +1,4 @@
-"""Adds to the offer under a typed text: the jobs for staff, and a member's answer to a meeting.
+"""Adds the jobs for staff to the offer under a typed text.
 
 Whoever runs a meeting that is going on is first offered to note the text under one of its items.
 What is offered depends on the person's meetings alone, never on the words (product rule 9).
@@ -6,28 +6,21 @@ What is offered depends on the person's meetings alone, never on the words (prod
 
 from __future__ import annotations
 
-from dataclasses import replace
-
-from bot.features.assembly.models import AgendaItem, Meeting
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.models import AgendaItem
 from bot.features.assembly.policies import runs_meeting
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import FillForm, SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
 from bot.features.inbox.models import InboxItem, ItemState
-from bot.features.inbox.services import send as send_item
 from bot.features.inbox.views import job_button
 from bot.features.meetings import forms, services
 from bot.features.meetings.agenda.handlers import AGENDA_ITEM, add_note, show_item
-from bot.features.meetings.attendance.labels import RSVP_LABELS
-from bot.features.meetings.attendance.rules import takes_rsvps
-from bot.features.meetings.callbacks import ChangeAfterMessage, NoteMessage, SendAndChangeAnswer
-from bot.features.meetings.card import meeting_card
+from bot.features.meetings.callbacks import ChangeAfterMessage, NoteMessage
 from bot.features.meetings.menu_part import find_running
 from bot.features.roadmap.forms import ITEM_FORM
 from bot.features.roadmap.models import select_open
 from bot.framework.callbacks import Callback
-from bot.framework.dates import local_day, short_day
+from bot.framework.dates import short_day
 from bot.framework.forms.engine import ParseContext
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
@@ -37,7 +30,6 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Button,
-    Closing,
     Heading,
     Marker,
     Options,
@@ -45,15 +37,12 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    lines,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ)
-
-_MAX_MEETINGS = 3
 
 
 @routes.part(SendToOrganisers)
@@ -86,50 +75,10 @@ def note_message(request: Request, agenda_item: AgendaItem, inbox_item: InboxIte
 
 
 @routes.part(SendToOrganisers)
-def point_to_meetings(request: Request, inbox_item_id: int) -> Screen:
-    """Warn a member that her answers stand. Only she knows which meeting she has written about."""
-    if request.actor.is_organiser:
-        return _for_staff(request, inbox_item_id)
-    notes: list[Text] = []
-    buttons: list[Button] = []
-    for meeting in services.list_visible_upcoming(request):
-        seats = list_seats(request, meeting, request.list_own_ids())
-        if not (seats and takes_rsvps(meeting, request.now)):
-            continue
-        day = local_day(request, meeting.starts_at)
-        answers = [RSVP_LABELS[seat.rsvp] for seat in seats if seat.rsvp]
-        if len(buttons) >= _MAX_MEETINGS and (notes or not answers):
-            continue  # a later meeting is shown only if it is the first that she has answered
-        for answer in answers[:1]:
-            notes.append(Text.of("typed-keeps-rsvp", title=meeting.title, day=day, answer=answer))
-        label = Text.of("typed-answer-for-day", day=day)
-        buttons.append(Button(label, SendAndChangeAnswer(meeting.id, inbox_item_id)))
-    if not notes:
+def offer_jobs(request: Request, inbox_item_id: int) -> Screen:
+    """Offer staff to call a meeting, to add to the road map, and to move what is to come."""
+    if not request.actor.is_organiser:
         return screen()
-    if len(buttons) == 1:
-        buttons = [replace(buttons[0], label=Text("typed-change-rsvp"))]
-    return screen(Options(lines(Text("inbox-offer"), *notes), buttons))
-
-
-def check_may_send(request: Request, meeting_id: int, inbox_item_id: int) -> None:
-    authorise(request, Permission.READ, {"meeting": meeting_id})
-    check_own_message(request, inbox_item_id)
-
-
-@routes.button(SendAndChangeAnswer, refresh=meeting_card, authorise=check_may_send)
-def send_and_change_answer(request: Request, meeting: Meeting, inbox_item: InboxItem) -> Screen:
-    """Send the message as one about the meeting, and show its answers.
-
-    The message may name who comes instead.
-    """
-    if inbox_item.state is ItemState.HELD:
-        send_item(request, replace(inbox_item, subject_type="meeting", subject_id=meeting.id))
-    card = meeting_card(request, meeting).marked(Marker.MEETING)
-    return card.append(Closing(Text("typed-sent-change-rsvp")))
-
-
-def _for_staff(request: Request, inbox_item_id: int) -> Screen:
-    """Offer to call a meeting, to add to the road map, and to move what is to come."""
     buttons = [
         job_button(Text("shortcut-meeting"), inbox_item_id, forms.MEETING_FORM, row=1),
         job_button(Text("typed-to-roadmap"), inbox_item_id, ITEM_FORM, row=2),

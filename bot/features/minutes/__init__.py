@@ -26,6 +26,7 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `services`, `signing`: issuing and signing. `scans`: adding, replacing and withdrawing the paper.
 * `messages`, `notices`: what is said of all these, and to whom.
 * `page`: the screen of one meeting's minutes. `views`: their list, files and shared parts.
+* `draft`: the draft on the website, where it reads as it will print and is filled in.
 * `coming`: the signatures that staff are waiting for, on their start page.
 * `forms`, `answers`, `reviews`: the questions, what follows from each answer, and the last screen.
 * `handlers`: routes and tasks.

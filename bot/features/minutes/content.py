@@ -69,7 +69,7 @@ def collect_outline(
     previous: Content | None = None,
     corrections: Corrections = NO_CORRECTIONS,
 ) -> Content:
-    """Return what `collect` would, without each result's voters, whom no form or page shows."""
+    """Return what `collect` would, without each result's voters, whom few screens show."""
     present = collect_present(context, meeting, previous)
     if basis := find_basis(context, meeting.id, previous):
         return keep_printed(context, meeting.id, present, basis, corrections)
@@ -135,13 +135,13 @@ def compose(
     move_notified_at = _find_move_notice_time(context, meeting, MEETING_START_KEY)
     place_notified_at = _find_move_notice_time(context, meeting, MEETING_PLACE_KEY)
     country: str | None = context.app.cluster.get().country
-    legal_force = body.terms.legal_force
+    legal_force = meeting.legal_force or body.terms.legal_force
     if previous and previous.has_clauses:  # later changes of the settings do not reach back
         notified_at = previous.notified_at
         move_notified_at = previous.move_notified_at
         place_notified_at = previous.place_notified_at
         country = previous.country
-        legal_force = previous.legal_force
+        legal_force = meeting.legal_force or previous.legal_force
     rule = get_meeting_terms(context, meeting).quorum
     quorums = []
     for version in range(max((seat.roll_version for seat in seats), default=0) + 1):

@@ -78,7 +78,7 @@ class MinutesDocument:
         """Return the DOCX file; raise RenderError if it cannot be written."""
         content = self.content
         appendices = Appendices(self.phrases).list_by_title()
-        blocks: list[Block] = [*self._facts(), *self._turnout(len(appendices)), *self._agenda()]
+        blocks: list[Block] = [*self.list_opening(len(appendices))]
         for section in content.sections:
             blocks += self._item_heading(section)
             blocks += self._section(section, content.dissents)
@@ -141,6 +141,18 @@ class MinutesDocument:
             layout.signature_line(self._translate("minutes-doc-secretary"), secretary),
         ]
         return self._render(self._translate("minutes-doc-extract"), blocks)
+
+    def list_opening(self, appendix_count: int = 0) -> list[Paragraph]:
+        """Return what stands between the title and the first item."""
+        return [*self._facts(), *self._turnout(appendix_count), *self._agenda()]
+
+    def list_item(self, section: MinutedItem) -> list[Block]:
+        """Return what stands under an item's heading."""
+        return self._section(section, self.content.dissents)
+
+    def list_ending(self) -> list[Paragraph]:
+        """Return what follows the last item, apart from the signatures and the appendices."""
+        return self._legal_force(self.content.sections)
 
     def _translate(self, key: str, /, **values: object) -> str:
         return self.phrases.translate(key, **values)

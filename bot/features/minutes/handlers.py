@@ -11,6 +11,7 @@ from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.ballots import NEXT_ROUND_JOB
 from bot.features.assembly.policies import MINUTES_POLICY, runs_meeting
+from bot.features.decisions.milestones import offer_buttons
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
 from bot.features.inbox.models import InboxItem
@@ -330,7 +331,8 @@ def _check_is_named(request: Request) -> None:
 def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
     references = forms.list_scan_references(answers)
     scans.add_scan(request, minutes, number, " ".join(references))
-    return show_minutes(request, minutes)
+    offer = offer_buttons(request, minutes.id) if request.actor.is_organiser else []
+    return show_minutes(request, minutes).append_buttons(*offer)
 
 
 def check_has_scan(request: Request, minutes: Meeting, number: int) -> Answers:
@@ -494,6 +496,8 @@ def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
         duty = _Duty.REISSUE if edition else _Duty.ISSUE
         if state.find_obstacle(request.now):  # the screen of the minutes explains it
             return _task(request, meeting, duty, show)
+        if edition is None:
+            return _task(request, meeting, duty, views.begin_issue(request, meeting))
         return _task(request, meeting, duty, callbacks.IssueMinutes(meeting.id))
 
     if edition.asked_id is None:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Collection, Mapping
 from functools import cache
 from itertools import chain
 
+from bot.features.decisions.milestones import offer_buttons
 from bot.features.minutes import messages, signers
 from bot.features.minutes.content import with_current_dissents
 from bot.features.minutes.models import Content, Edition, ReplacedScan
@@ -17,6 +18,7 @@ from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind, SentMessage, load_sent
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
+from bot.framework.records.copies import list_listed_ids
 from bot.framework.records.models import Addressee, Audience, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, Notification, Request
@@ -254,18 +256,39 @@ def tell_issuer(context: Context, edition: Edition, content: Content) -> None:
     """Tell whoever issued the minutes that they are signed."""
     if edition.issued_by is None:
         return
+    message = messages.signed_notice(edition, content)
+    if edition.issued_by in context.store.organisers.list_ids():
+        message = message.append_buttons(*offer_buttons(context, edition.meeting_id))
     context.notify_all(
         context.store.copies.list_addressees(Audience(person_ids=[edition.issued_by])),
-        messages.signed_notice(edition, content),
+        message,
         kind=SIGNED,
         key=str(edition.edition),
         about=Subject("minutes", edition.meeting_id),
     )
 
 
+def _list_observer_people(context: Context, edition: Edition) -> set[int]:
+    """Return the people of the body's observers, who are on no ballot's roll."""
+    members = context.store.bodies.list_members(edition.body_id)
+    return list_listed_ids(context, [each.organisation_id for each in members if not each.votes])
+
+
+def send_to_observers(context: Context, edition: Edition, content: Content) -> None:
+    """Send signed minutes to the observers that did not get them when they were issued."""
+    told_ids = {*context.store.minutes.list_readers(content), edition.issued_by, context.actor_id}
+    person_ids = [each for each in _list_observer_people(context, edition) if each not in told_ids]
+    addressees = context.store.copies.list_addressees(Audience(person_ids=person_ids))
+    _queue_notices(
+        context, edition, addressees, _prepare_notices(context, edition, content, {}, {})
+    )
+
+
 def send_scan(context: Context, edition: Edition, content: Content) -> None:
-    """Send the signed paper to the whole roll, with the name of whoever uploaded it."""
-    _send_to_roll(context, edition, content, messages.scan_notice(edition, content))
+    """Send the signed paper to the roll and the observers, with the name of whoever uploaded it."""
+    offer = offer_buttons(context, edition.meeting_id)
+    message = messages.scan_notice(edition, content)
+    _send_to_roll(context, edition, content, message, staff_buttons=offer)
 
 
 def build_replacement(
@@ -289,16 +312,26 @@ def send_replacement(
     _send_to_roll(context, edition, content, build_replacement(context, edition, content, replaced))
 
 
-def _send_to_roll(context: Context, edition: Edition, content: Content, message: Screen) -> None:
+def _send_to_roll(
+    context: Context,
+    edition: Edition,
+    content: Content,
+    message: Screen,
+    *,
+    staff_buttons: Collection[Button] = (),
+) -> None:
     person_ids = [
         *context.store.minutes.list_readers(content),
+        *_list_observer_people(context, edition),
         edition.issued_by,
         edition.scanned_by,
     ]
-    context.notify_all(
-        _list_addressees(context, edition, content, person_ids),
-        message,
-        kind=SCANNED,
-        key=f"{edition.edition}:{context.app.new_ref()}",
-        about=Subject("minutes", edition.meeting_id),
-    )
+    staff_ids = context.store.organisers.list_ids()
+    for_staff = message.append_buttons(*staff_buttons)
+    subject = Subject("minutes", edition.meeting_id)
+    key = f"{edition.edition}:{context.app.new_ref()}"
+    notifications = []
+    for person in _list_addressees(context, edition, content, person_ids):
+        notice = for_staff if person.person_id in staff_ids else message
+        notifications.append(Notification(person, notice, SCANNED, key, about=subject))
+    context.notify_each(notifications)

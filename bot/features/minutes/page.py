@@ -12,11 +12,11 @@ from functools import cache
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
-from bot.features.assembly.models import Dissent, Meeting
+from bot.features.assembly.models import Dissent, Meeting, MeetingStage
 from bot.features.assembly.policies import may_see, runs_meeting
 from bot.features.assembly.views import altered_callout, show_meeting
 from bot.features.decisions.views import item_dissent_buttons, withdraw_label
-from bot.features.minutes import signers, views
+from bot.features.minutes import draft, signers, views
 from bot.features.minutes.callbacks import AddMinutesScan, CorrectMinutes, ShowMinutesFiles
 from bot.features.minutes.content import collect_outline, list_dissents
 from bot.features.minutes.models import Content, Edition
@@ -94,13 +94,21 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     buttons.append(Button(Text("form-back"), show_meeting(meeting)).as_back())
 
     callout = Callout("neutral", Text("minutes-not-issued"))
-    return screen(
+    is_typed_up = runs_meeting(request, meeting) and draft.is_typed_up_on_page(request, meeting)
+    if is_typed_up:
+        if meeting.stage(request.now) is not MeetingStage.BEFORE:
+            callout = replace(callout, text=Text("minutes-draft-hint"))
+        body = draft.list_blocks(request, meeting)
+    else:
+        body = summarise(content, content.dissents)
+    page = screen(
         Heading(title, summary=views.subject_line(content)),
         _with_next_step(request, state, callout),
         *_warn_of_altered(state),
-        *summarise(content, content.dissents),
+        *body,
         buttons=buttons,
     )
+    return replace(page, is_checklist=is_typed_up)
 
 
 def _without_typed(content: Content) -> Content:

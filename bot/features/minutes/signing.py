@@ -59,6 +59,8 @@ def sign(request: Request, meeting: Meeting, number: int, seen: int) -> None:
     request.audit("minutes signed", meeting=meeting.id, edition=number)
     save_signature(request, state, edition)
     notices.tell_issuer(request, edition, content)
+    if not edition.scan:  # observers have got the signed paper
+        notices.send_to_observers(request, edition, content)
 
 
 def save_signature(context: Context, state: MinutesState, edition: Edition) -> None:

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import Dissent, Meeting
+from bot.features.assembly.operations.agenda import list_considered_ids
 from bot.features.assembly.policies import runs_meeting
 from bot.features.home.views import menu_button
 from bot.features.minutes import signers
@@ -27,6 +28,7 @@ from bot.features.minutes.callbacks import (
 )
 from bot.features.minutes.content import fingerprint, minutes_date, name_person
 from bot.features.minutes.differences import describe_changes, name_topics
+from bot.features.minutes.draft import is_typed_up_on_page
 from bot.features.minutes.models import Content, Edition, ReplacedScan
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt
@@ -142,6 +144,15 @@ def open_button(meeting_id: int, label: str = "minutes-open") -> Button:
 def issue_button(state: MinutesState) -> Button:
     label = Text("minutes-reissue") if state.edition else Text("minutes-issue")
     return Button(label, callbacks.IssueMinutes(state.meeting.id))
+
+
+def begin_issue(request: Request, meeting: Meeting) -> Callback:
+    """Return where the first "Issue the minutes" leads: to the draft while that is empty."""
+    if is_typed_up_on_page(request, meeting):
+        items = request.store.agenda.list_for(meeting.id)
+        if items and not list_considered_ids(request, meeting, items):
+            return callbacks.ShowMinutes(meeting.id)
+    return callbacks.IssueMinutes(meeting.id)
 
 
 def sign_button(edition: Edition, content: Content, dissents: Sequence[Dissent]) -> Button:
@@ -323,9 +334,10 @@ def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
 
     buttons = []
     if may_issue_now(request, state):
-        buttons.append(issue_button(state).as_primary())
-    if runs_meeting(request, meeting):
-        buttons.append(open_button(meeting.id, "minutes-draft"))
+        buttons.append(Button(Text("minutes-issue"), begin_issue(request, meeting)).as_primary())
+    draft = open_button(meeting.id, "minutes-draft")
+    if runs_meeting(request, meeting) and all(each.callback != draft.callback for each in buttons):
+        buttons.append(draft)
 
     callout = Callout("neutral", Text("minutes-not-issued"))
     return screen(callout, buttons=buttons)

@@ -12,10 +12,12 @@ reported; a milestone stays open until staff or a decision close it.
 * `labels`, `views`, `cards`, `overview`: texts, lists, an item's card, and the road map's page.
 * `gantt`: the Gantt chart, on its screen and in papers.
 * `coming`, `staff_tasks`: the next milestones on the start page, and the items in "My tasks".
+* `repeals`: the task about a milestone whose decision was repealed.
 * `news`, `notices`: the job that tells people what has changed, and its messages.
 * `sent_news`: how those messages keep their words when the items change.
 * `lifecycle`: publishing, closing and reopening, which minutes and decisions also do.
 * `template`, `past_events`: the template's milestones, tied to the real meetings and ballots.
+* `typed_text`: marking a milestone done from an organiser's message.
 * `services`, `handlers`: what users do, and the routes.
 
 People are told of differences, not of events. An item stores what they last heard of it, and a job

@@ -43,6 +43,18 @@ class NewReachedMilestone(Callback, tag="roadreached"):
     """Add something that was never planned, and is done already."""
 
 
+class ChooseReachedAfterMessage(Callback, tag="roadtyped"):
+    """Ask which milestone an organiser's held message reports as done."""
+
+    inbox_item_id: int
+
+
+class MarkReachedAfterMessage(Callback, tag="roadtypeddone"):
+    inbox_item_id: int
+    form_subject: int
+    """The id of the milestone, or 0 for something that was never planned."""
+
+
 class NewRoadmapItem(Callback, tag="roadnew"):
     pass
 
@@ -67,6 +79,12 @@ class SetDone(Callback, tag="actdone"):
 
 class MarkReached(Callback, tag="actreach"):
     """Ask for a milestone's result and day, and then close it."""
+
+    action_item_id: int
+
+
+class KeepDone(Callback, tag="actkeep"):
+    """Leave a milestone done, although the decision that completed it was repealed."""
 
     action_item_id: int
 

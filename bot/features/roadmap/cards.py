@@ -9,6 +9,7 @@ from bot.features.roadmap import (
     forms,
     news,
     policies,
+    repeals,
     views,
 )
 from bot.features.roadmap.callbacks import Place, ShowActionItem
@@ -32,6 +33,7 @@ from bot.framework.screen import (
     Meta,
     NotInChat,
     Screen,
+    ShortDate,
     Text,
     by_channel,
     lines,
@@ -77,6 +79,13 @@ def item_card(request: Request, item: ActionItem, receipt: Text | None = None) -
         has_own_turnout=not item.is_for_everybody,
         is_pending=item.is_open and item.published_on is not None,
     )
+
+
+def reached_card(request: Request, item_id: int) -> Screen:
+    """Return the card of a milestone that has just been marked done, with its receipt."""
+    item = request.store.action_items.get(item_id)
+    receipt = Text.of("action-marked", day=ShortDate(item.day, "d MMMM yyyy"))
+    return item_card(request, item, receipt).prepend(NotInChat(receipt))
 
 
 def _heading(request: Request, item: ActionItem) -> Heading:
@@ -132,6 +141,11 @@ def _done_callout(request: Request, item: ActionItem, buttons: list[Button]) -> 
     [quote] = decision.details
     text = Text.of("action-done-by-decision", citation=decision.title)
     show = Button(Text("action-open-decision"), decision.link).in_row(1)
+    if repeals.is_affected(request, item):
+        text = Text.of("action-decision-repealed", citation=decision.title)
+        if request.actor.is_organiser:
+            buttons = [*buttons, Button(Text("action-keep-done"), callbacks.KeepDone(item.id))]
+        return Callout("warning", title, quote=quote, text=text, buttons=[show, *buttons])
     return Callout("good", title, quote=quote, text=text, buttons=[show, *buttons])
 
 

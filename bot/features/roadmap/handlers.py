@@ -19,14 +19,16 @@ from bot.features.roadmap import (
     overview,
     pasted_plan,
     policies,
+    repeals,
     rules,
     services,
     staff_tasks,
     template,
+    typed_text,
     views,
 )
 from bot.features.roadmap.callbacks import Place
-from bot.features.roadmap.cards import item_card
+from bot.features.roadmap.cards import item_card, reached_card
 from bot.features.roadmap.coming import build_overview
 from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.lateness import stage_on_paper
@@ -34,7 +36,7 @@ from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone, 
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import local_day, short_day
-from bot.framework.feature import CommandPlace, Feature, MenuSection
+from bot.framework.feature import CommandPlace, Feature, MenuSection, merge_features
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.questions import list_participants
@@ -72,7 +74,6 @@ from bot.framework.screen import (
     NotInChat,
     Row,
     Screen,
-    ShortDate,
     Table,
     Text,
     by_channel,
@@ -457,7 +458,7 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
         raise Refusal("button-expired")
     if not enabled:
         lifecycle.reopen(request, action_item)
-    elif action_item.is_milestone:  # papers print its day, which is never assumed
+    elif action_item.is_milestone:  # papers print its day, so she reviews it
         return open_form_with_defaults(request, forms.RESULT_FORM, action_item.id)
     else:
         lifecycle.close(request, action_item)
@@ -466,7 +467,10 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
 
 
 def prepare_result(request: Request, action_item: ActionItem) -> Answers:
-    """Refuse a closed milestone; give the form its title, expected result and reported day."""
+    """Refuse a closed milestone; give the form its title and expected result, and propose a day.
+
+    That is the day in the latest report, or else today. The review states it.
+    """
     if not action_item.published_on:
         raise Refusal("button-expired")
     services.check_is_open(action_item)
@@ -476,6 +480,7 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
         PRESET_KEY: action_item.result or "",
         forms.TEXT: action_item.text,
         forms.REPORTED_DAY: max(days, default=""),
+        forms.DONE_ON: max(days, default=request.today.isoformat()),
     }
 
 
@@ -490,9 +495,17 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
 def submit_result(request: Request, action_item: ActionItem, answers: Answers) -> Screen:
     prepare_result(request, action_item)
     services.mark_reached(request, action_item, answers)
-    item = ACTION_ITEM.get(request, action_item.id)
-    receipt = Text.of("action-marked", day=ShortDate(item.day, "d MMMM yyyy"))
-    return item_card(request, item, receipt).prepend(NotInChat(receipt))
+    return reached_card(request, action_item.id)
+
+
+@routes.button(callbacks.KeepDone, refresh=show_action_item)
+def keep_done(request: Request, action_item: ActionItem) -> Screen:
+    """Let a milestone stay done, and no longer cite the decision that was repealed."""
+    if not repeals.is_affected(request, action_item):
+        raise Refusal("button-expired")
+    item = lifecycle.save(request, replace(action_item, decision_id=None))
+    request.audit("action_item kept done", action_item=item.id, decision=action_item.decision_id)
+    return show_action_item(request, item).prepend(Text("record-saved"))
 
 
 def _review_unplanned(request: Request, answers: Answers) -> Review:
@@ -587,13 +600,14 @@ def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.T
     return spreadsheet_writer.Table(title, headers, tuple(rows), context.local_now)
 
 
-FEATURE = routes.feature(
+_OWN_FEATURE = routes.feature(
     ACTION_ITEM,
     REPORT,
     hooks=Feature(
         on_members_changed=(lifecycle.schedule_owner_update,),
-        tasks=(staff_tasks.list_tasks,),
+        tasks=(staff_tasks.list_tasks, repeals.list_tasks),
         overviews=(build_overview,),
         exports={"roadmap": export_roadmap},
     ),
 )
+FEATURE = merge_features([_OWN_FEATURE, typed_text.FEATURE])

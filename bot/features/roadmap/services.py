@@ -158,20 +158,24 @@ def _corrects_news(item: ActionItem, changed: Answers) -> bool:
 def review_result(_request: Request, action_item: ActionItem, answers: Answers) -> Review:
     """Quote the news of a reached milestone, or say that nobody will get any."""
     question = Text.of("action-done-review", text=action_item.text)
+    edits = [{forms.DONE_ON: Text("action-other-day")}]
     if rules.is_history(replace(action_item, done_on=forms.read_done_on(answers))):
-        return Review(question, Text("action-is-history"))
+        return Review(question, Text("action-is-history"), edits=edits)
     return Review(
         question,
         Text("action-done-review-told"),
         cards=commonest_notice,
-        quoted_keys=(forms.ACHIEVED_RESULT, forms.DONE_ON),
+        edits=edits,
+        quoted_keys=(forms.ACHIEVED_RESULT,),
     )
 
 
-def mark_reached(request: Request, item: ActionItem, answers: Answers) -> None:
+def mark_reached(
+    request: Request, item: ActionItem, answers: Answers, decision_id: int | None = None
+) -> None:
     """Close a milestone with its result and day. Its history keeps when they were entered."""
-    reached = replace(item, achieved_result=answers[forms.ACHIEVED_RESULT] or None)
-    lifecycle.close(request, reached, day=forms.read_done_on(answers))
+    reached = replace(item, achieved_result=answers.get(forms.ACHIEVED_RESULT) or None)
+    lifecycle.close(request, reached, decision_id, day=forms.read_done_on(answers))
     request.store.changes.add(
         Subject.of(item),
         Action.EDITED,

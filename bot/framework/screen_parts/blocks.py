@@ -161,6 +161,8 @@ class Section:
     callback: Callback
     max_rows: int | None = None
     """How many rows a page shows before it links to the whole list; None pages them in place."""
+    replaces: Sequence[Callback] = ()
+    """The screens that it stands in for: a step that would end on one of them returns here."""
 
     @property
     def button(self) -> Button:

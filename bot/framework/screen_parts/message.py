@@ -51,6 +51,8 @@ class TextInput:
     """That of the field's button, unless the screen has a button for `target` itself."""
     is_first: bool = False
     """Whether a page puts the field above the blocks, not below them."""
+    is_saved_with_page: bool = False
+    """Whether every action of the page submits it first, although it belongs to a `Section`."""
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,7 @@ projects on the front page. It needs no other plug-in. Two things that it reads 
 organisation's share of output is a field of its card, and a project's milestones are action items.
 
 * `rules`: the state that a link gets when it is stated or edited, and the figures of connectedness.
+* `rows`: reads a pasted table of links. `pasted_links` finds which of its rows are new.
 * `connectedness`: those figures in words.
 * `map_by_roles`: the cluster map, which marks contracts only for staff. `cluster_map` lays it out.
 * `needs`: who is likely to meet a need.

@@ -36,6 +36,10 @@ class NewLink(Callback, tag="newlink"):
     pass
 
 
+class PasteLinks(Callback, tag="linkrows"):
+    pass
+
+
 class ConfirmLink(Callback, tag="linkyes"):
     link_id: int
     acting_for: int

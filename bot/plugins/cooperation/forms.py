@@ -8,6 +8,7 @@ from datetime import date
 
 from bot.features.people.organisations.rules import MAX_NEEDS_CHARS
 from bot.features.roadmap import forms as item_forms
+from bot.features.roadmap.rows import MAX_ROWS, split_table
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     Answers,
@@ -32,15 +33,19 @@ CUSTOMER = "link_customer"
 ACTIVE = "active"
 PLANNED = "planned"
 HAS_CONTRACT = "link_has_contract"
+TABLE = "link_table"
 LEAD = "project_lead"
 PARTICIPANTS = "project_participants"
 STAGE = "project_stage"
 BUDGET = "project_budget"
 END = "project_until"
+NEEDS = "project_needs"
 PRIORITY = "project_priority"
 
 _HAS_CONTRACT_BY_ANSWER = {"yes": True, "no": False, "unstated": None}
 _ANSWER_BY_HAS_CONTRACT = {True: "yes", False: "no", None: "unstated"}
+
+parse_subject = name_parser(150)
 
 
 def _select_own(context: Context, names: dict[int, str]) -> dict[int, str]:
@@ -82,6 +87,15 @@ def _parse_priority(text: str) -> str:
     return text.strip()
 
 
+def _parse_table(text: str) -> str:
+    rows = split_table(text)
+    if not rows:
+        raise Refusal("answers-empty")
+    if len(rows) > MAX_ROWS:
+        raise Refusal("links-too-many", limit=MAX_ROWS)
+    return "\n".join(rows)
+
+
 def _offer_contract(answers: Answers) -> list[Text]:
     """Mention the contract in the chat's review, which would otherwise hide the empty field."""
     if answers.get("link_contract") or answers.get(HAS_CONTRACT) != "yes":
@@ -94,7 +108,7 @@ LINK_FORM = Form(
     (
         questions.pick_organisation(SUPPLIER, options=_list_own_first, tell=Tell.ALWAYS),
         questions.pick_organisation(CUSTOMER, options=_list_own_first, tell=Tell.ALWAYS),
-        replace(questions.text_question("link_subject", name_parser(150)), tell=Tell.ALWAYS),
+        replace(questions.text_question("link_subject", parse_subject), tell=Tell.ALWAYS),
         questions.choice_question("link_kind", tuple(LinkKind), tell=Tell.ALWAYS),
         questions.choice_question(
             "link_status", (ACTIVE, PLANNED), default=ACTIVE, tell=Tell.ALWAYS
@@ -106,6 +120,15 @@ LINK_FORM = Form(
             preselected="unstated",
         ),
         replace(questions.optional_text("link_contract", line_parser(100)), notes=_offer_contract),
+    ),
+)
+
+LINK_TABLE_FORM = Form(
+    "link_table",
+    (
+        questions.text_question(TABLE, _parse_table, Widget.TEXTAREA),
+        questions.choice_question("link_kind", tuple(LinkKind), default=LinkKind.SUPPLY),
+        questions.choice_question("link_status", (ACTIVE, PLANNED), default=ACTIVE),
     ),
 )
 
@@ -128,9 +151,7 @@ PROJECT_FORM = Form(
         _optional_date("project_start"),
         _optional_date(END),
         questions.optional_text("project_result", paragraph_parser(500), Widget.TEXTAREA),
-        questions.optional_text(
-            "project_needs", paragraph_parser(MAX_NEEDS_CHARS), Widget.TEXTAREA
-        ),
+        questions.optional_text(NEEDS, paragraph_parser(MAX_NEEDS_CHARS), Widget.TEXTAREA),
         questions.optional_text(PRIORITY, _parse_priority),
     ),
 )
@@ -179,7 +200,7 @@ def project_to_answers(project: Project) -> Answers:
         "project_start": project.starts_on,
         END: project.ends_on,
         "project_result": project.result,
-        "project_needs": project.needs,
+        NEEDS: project.needs,
         PRIORITY: project.priority,
     }
     return format_answers(values)
@@ -205,6 +226,6 @@ def project_from_answers(answers: Answers, project_id: int = 0) -> Project:
         starts_on=starts_on,
         ends_on=ends_on,
         result=answers["project_result"] or None,
-        needs=answers["project_needs"] or None,
+        needs=answers[NEEDS] or None,
         priority=priority,
     )

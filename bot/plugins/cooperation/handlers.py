@@ -37,7 +37,7 @@ from bot.framework.records.declaration import (
     Responding,
     Searching,
 )
-from bot.framework.records.editing import created
+from bot.framework.records.editing import announce_created, created
 from bot.framework.records.models import Audience, Response
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
@@ -71,6 +71,7 @@ from bot.plugins.cooperation import (
     exports,
     forms,
     map_by_roles,
+    pasted_links,
     policies,
     reviews,
     rules,
@@ -246,6 +247,8 @@ def show_cooperation(request: Request) -> Screen:
     buttons = []
     if _may_create(request, min_participants=2):
         buttons.append(views.NEW_LINK)
+        if request.actor.is_organiser:
+            buttons.append(views.PASTE_LINKS)
     buttons += [projects.button, needs.button]  # in a chat, before the tabs
     buttons += list_tabs(request, callbacks.ShowCooperation())
     return screen(
@@ -265,7 +268,7 @@ def show_cooperation(request: Request) -> Screen:
     callbacks.ShowConnectedness, path="/connectedness", found_as=("connectedness-title", 50)
 )
 def show_connectedness(request: Request) -> Screen:
-    """Show the cluster's figures and its map, and then the same as lists of participants."""
+    """Show the cluster's figures and its map, what each arrow carries, and who has links."""
     is_staff = request.actor.is_organiser
     links = request.store.use(LinkRepository).list_current()
     figures = rules.measure(request.store.organisations.list_participants(), links)
@@ -283,14 +286,20 @@ def show_connectedness(request: Request) -> Screen:
         blocks.append(map_by_roles.map_for_staff(figures))
     else:
         blocks.append(map_by_roles.map_for_members(figures))
+    supplies = views.supplies_table(figures.links)
+    *unlinked, linked = views.participant_tables(figures, is_staff=is_staff)
     blocks += [
+        NotInChat(supplies),
         connectedness.background(figures, is_staff=is_staff),
         views.unconfirmed_links_table(unconfirmed),
-        *views.participant_tables(figures, is_staff=is_staff),
+        *unlinked,
+        ChatOnly(supplies),  # a chat's first page is for what staff must see to
+        linked,
     ]
 
     if is_staff and len(figures.participants) > 1:
         buttons.append(Button(Text("link-survey"), callbacks.StartLinkSurvey()).as_primary())
+        buttons.insert(0, views.PASTE_LINKS)
     buttons.append(views.TO_COOPERATION)
     return screen(*blocks, buttons=buttons, source=callbacks.ShowConnectedness())
 
@@ -402,6 +411,23 @@ def submit_link(request: Request, answers: Answers) -> Screen:
     )
 
 
+@routes.form(
+    callbacks.PasteLinks,
+    forms.LINK_TABLE_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_cooperation,
+    preview=reviews.review_table,
+)
+def submit_link_table(request: Request, answers: Answers) -> Screen:
+    new_rows = pasted_links.read_table(request, answers).new_rows
+    if not new_rows:
+        raise Refusal("links-pasted-none-new")
+    for row in new_rows:
+        services.answer_survey(request, row.link)
+        announce_created(request, LINK, services.add_link(request, row.link))
+    return show_connectedness(request).prepend(Text.of("links-pasted", count=len(new_rows)))
+
+
 _ANSWERING = Acting(among=services.list_answering_ids)
 
 
@@ -510,13 +536,14 @@ def show_project(request: Request, project: Project) -> Screen:
     milestones = request.store.use(ProjectRepository).list_milestones(project.id)
     blocks: list[Block] = [
         views.describe_project(project),
+        views.invite_partners(request, project),
         Heading(Text("project-roadmap"), link=add),
         item_table(request, milestones).or_if_empty(Text("project-no-milestones")),
         views.project_aside(request, project),
     ]
 
     passport = Button(Text("project-download-passport"), GetGeneratedFile.of(project, "passport"))
-    buttons = [passport.as_primary(), add]
+    buttons = [passport.as_primary(), add, views.ask_to_join_button(request, project)]
     takes_part = not project.participants.keys().isdisjoint(request.list_acting_ids())
     if takes_part:
         leave = Button(Text("project-leave"), callbacks.LeaveProject(project.id, 0))
@@ -540,7 +567,10 @@ def hide_priority(request: Request) -> Answers:
     preview=reviews.review_project,
 )
 def submit_project(request: Request, answers: Answers) -> Screen:
-    return created(request, PROJECT, services.add_project(request, answers))
+    project_id = services.add_project(request, answers)
+    project_card = created(request, PROJECT, project_id)
+    services.tell_staff_of_project(request, PROJECT.get(request, project_id))
+    return project_card
 
 
 def assign_to_lead(request: Request, project: Project) -> Answers:

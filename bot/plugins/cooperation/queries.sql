@@ -47,6 +47,10 @@ FROM links l JOIN organisations s ON s.id = l.supplier_id JOIN organisations c O
 WHERE l.state <> 'ended' AND (l.supplier_id IN (:first_id, :second_id) OR l.customer_id IN (:first_id, :second_id))
 ORDER BY l.id;
 
+-- name: list_old_link_subjects
+-- List the subjects that links had before they were edited.
+SELECT subject_id, old_value FROM changes WHERE subject_type = 'link' AND field = 'link_subject' AND old_value IS NOT NULL;
+
 -- name: insert_project$
 -- Insert a project and return its id.
 INSERT INTO projects (title, goal, lead_id, roles, stage, budget, starts_on, ends_on, result, needs, priority)

@@ -40,6 +40,10 @@ class LinkRepository(Repository):
             key=lambda link: (name_sort_key(link.supplier_name), name_sort_key(link.customer_name)),
         )
 
+    def list_old_subjects(self) -> list[tuple[int, str]]:
+        """Return (link id, subject) for each subject that an edit has replaced."""
+        return [(link_id, subject) for link_id, subject in self._sql.all("list_old_link_subjects")]
+
 
 class ProjectRepository(Repository):
     def add(self, project: Project) -> int:

@@ -11,6 +11,7 @@ from bot.features.roadmap.services import mark_reported
 from bot.framework.acting import ActingFor
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing, responses
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Action, Audience, Subject
@@ -32,6 +33,12 @@ SURVEY_CODE = "link survey"
 """The code of the action item that asks everybody for their links."""
 
 PARTICIPANT_LEFT = MessageKind("project participant left")
+PROJECT_CREATED = MessageKind(
+    "project created",
+    permission=Permission.MANAGE,
+    keeps_old_values=True,
+    redraw=views.new_project_notice,
+)
 
 
 # Links
@@ -48,6 +55,8 @@ def add_link(request: Request, link: Link) -> int:
 def answer_survey(request: Request, link: Link) -> None:
     """Count a stated link as the answer of its author's side to any open survey."""
     own_side_ids = set(request.list_acting_ids()) & set(link.side_ids)
+    if not own_side_ids:
+        return
     surveys = [item for item in request.store.action_items.list_open() if item.code == SURVEY_CODE]
     for side in request.store.organisations.get_many(own_side_ids).values():
         for survey in surveys:
@@ -178,6 +187,18 @@ def add_project(request: Request, answers: Answers) -> int:
     if not request.actor.is_organiser:
         project = replace(project, priority=None)
     return request.store.use(ProjectRepository).add(project)
+
+
+def tell_staff_of_project(request: Request, project: Project) -> None:
+    """Tell the organisers of a new project, except its author and those who get its notice."""
+    told_ids = copies.list_addressees(request, project).keys()
+    request.notify_all(
+        [each for each in request.store.organisers.list_all() if each.person_id not in told_ids],
+        views.new_project_notice(request, project),
+        kind=PROJECT_CREATED,
+        about=project,
+        exclude_id=request.actor.id,
+    )
 
 
 def _list_cancelled_by_edit(context: Context, old: Project, answers: Answers) -> list[ActionItem]:

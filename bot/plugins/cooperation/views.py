@@ -6,12 +6,13 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.features.inbox.callbacks import WriteToOrganisers
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.models import Organisation
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
 from bot.framework.phones import contact_text
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.framework.screen import (
     Aside,
     Avatar,
@@ -21,6 +22,7 @@ from bot.framework.screen import (
     Capitalised,
     ChatOnly,
     Facts,
+    Group,
     Heading,
     Icon,
     Marker,
@@ -46,6 +48,7 @@ from bot.plugins.cooperation.rules import Connectedness, DoubledLink
 
 TO_COOPERATION = Button(Text("form-back"), callbacks.ShowCooperation()).as_back()
 NEW_LINK = Button(Text("link-new"), callbacks.NewLink()).as_primary()
+PASTE_LINKS = Button(Text("links-paste"), callbacks.PasteLinks())
 
 _STATE_LABELS = {
     LinkState.PROPOSED: Text("link-status-proposed"),
@@ -84,7 +87,7 @@ def link_title(link: Link) -> Text:
     )
 
 
-def _active_or_planned(link: Link) -> Text:
+def active_or_planned(link: Link) -> Text:
     return Text("link-status-active") if link.is_active else Text("link-status-planned")
 
 
@@ -92,7 +95,7 @@ def link_status(link: Link) -> Status:
     if not link.is_confirmed:
         return Status(_STATE_LABELS[link.state], _STATE_TONES[link.state])
     tone: StatusTone = "good" if link.is_active else "active"
-    return Status(_active_or_planned(link), tone)
+    return Status(active_or_planned(link), tone)
 
 
 def _link_badge(link: Link) -> Status:
@@ -243,7 +246,7 @@ def link_notice(_context: Context, link: Link) -> Screen:
     sides = Text.of("link-sides", supplier=link.supplier_name, customer=link.customer_name)
     meta = [
         Meta(Icon.COOPERATION, sides),
-        Meta(Icon.CALENDAR, joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))),
+        Meta(Icon.CALENDAR, joined(LINK_KIND_LABELS[link.kind], active_or_planned(link))),
         Meta(Icon.FILE, by_channel(chat=contract_text(link))),
         Meta(Icon.INFO, Capitalised(confirmation_text(link))),
     ]
@@ -269,7 +272,7 @@ def _link_email_heading(link: Link) -> Heading:
         Meta(Icon.COOPERATION, link.customer_name, Text("email-customer")),
     ]
     if link.state is not LinkState.ENDED:
-        kind = joined(LINK_KIND_LABELS[link.kind], _active_or_planned(link))
+        kind = joined(LINK_KIND_LABELS[link.kind], active_or_planned(link))
         confirmation = Capitalised(confirmation_text(link))
         meta.append(Meta(Icon.CALENDAR, kind, Text("label-link_kind"), confirmation))
     if link.has_contract is not None:
@@ -379,7 +382,7 @@ def describe_merge(between: Sequence[Link], doubled: Sequence[DoubledLink]) -> l
 
 
 def _describe_in_merge(link: Link) -> Value:
-    terms = joined(_active_or_planned(link), contract_text(link), confirmation_text(link))
+    terms = joined(active_or_planned(link), contract_text(link), confirmation_text(link))
     return Text.of("merge-link", title=link_title(link), terms=terms)
 
 
@@ -391,6 +394,25 @@ def unconfirmed_links_table(links: Sequence[Link]) -> Table[Link]:
         return Row(link_title(link), link=callbacks.ShowLink(link.id), status=_link_badge(link))
 
     return Table(links, to_row, caption=Text("connectedness-unconfirmed"))
+
+
+def supplies_table(links: Sequence[Link]) -> Table[Link]:
+    """List what each arrow of the map carries."""
+
+    def to_row(link: Link) -> Row:
+        sides = Text.of("link-arrow", supplier=link.supplier_name, customer=link.customer_name)
+        status = None
+        if not link.is_active:
+            status = _link_badge(link)
+        return Row(
+            sides,
+            [Capitalised(link.subject)],
+            callbacks.ShowLink(link.id),
+            lead=_avatar(link.supplier_name),
+            status=status,
+        )
+
+    return Table(links, to_row, caption=Text("connectedness-supplies"))
 
 
 def participant_tables(figures: Connectedness, *, is_staff: bool) -> list[Table[Organisation]]:
@@ -494,11 +516,49 @@ def project_heading(project: Project) -> Heading:
 
 
 def describe_project(project: Project) -> Facts:
-    """Return what a project is to produce, who does what, and what it still needs."""
+    """Return what a project is to produce, and who does what."""
     facts: dict[str, Value] = {"label-project_result": project.result}
-    for key, texts in project_texts(project).items():
-        facts[key] = lines(*texts)
+    if project.roles:
+        facts["label-project_roles"] = lines(*filled_lines(project.roles))
     return Facts(facts)
+
+
+def invite_partners(request: Request, project: Project) -> Group:
+    """Say what partners an open project seeks, and whom to write to in order to join.
+
+    A visitor by email, which may be forwarded, is not shown the lead's contact.
+    """
+    if not project.is_open:
+        return Group()
+    facts: dict[str, Value] = {"project-seeks": Text("project-seeks-unstated")}
+    if project.needs:
+        facts["project-seeks"] = lines(*filled_lines(project.needs))
+    if request.actor.link_subject is None:
+        contact = find_join_contact(request, project)
+        facts["project-join"] = Text("project-join-by-staff")
+        if contact:
+            facts["project-join"] = Text.of(
+                "project-join-by-lead", name=project.lead_name, contact=contact_text(contact)
+            )
+    return Group(Heading(Text("project-partners")), Facts(facts))
+
+
+def find_join_contact(context: Context, project: Project) -> str | None:
+    """Return the lead's contact for partners, unless it has none or has left the cluster."""
+    lead = context.store.organisations.get(project.lead_id)
+    if not lead.is_participant:
+        return None
+    return lead.details.partner_contact
+
+
+def ask_to_join_button(request: Request, project: Project) -> Button | None:
+    """Lead an outsider of an open project to the organisers, if there is nobody else to ask."""
+    is_outsider = project.member_ids.isdisjoint(request.list_own_ids())
+    if request.actor.is_organiser or not (project.is_open and is_outsider):
+        return None
+    if find_join_contact(request, project):
+        return None
+    return Button(Text("inbox-write"), WriteToOrganisers())
 
 
 def project_aside(context: Context, project: Project) -> Aside:
@@ -560,15 +620,29 @@ def project_notice(_context: Context, project: Project) -> Screen:
         Text("project-notice-body"),
         buttons=[_open_project(project)],
     ).marked(Marker.ORGANISATION)
+    heading = _project_email_heading(project, Text("email-project"))
+    return notice.reworded_for_email(heading, Text("project-notice-body"), subject=title)
+
+
+def _project_email_heading(project: Project, summary: Text) -> Heading:
     meta = [
         Meta(Icon.INFO, project.goal, Text("label-project_goal")),
         Meta(Icon.PEOPLE, project.lead_name, Text("label-project_lead")),
     ]
-    return notice.reworded_for_email(
-        Heading(project.title, summary=Text("email-project"), meta=meta),
-        Text("project-notice-body"),
-        subject=title,
-    )
+    return Heading(project.title, summary=summary, meta=meta)
+
+
+def new_project_notice(_context: Context, project: Project) -> Screen:
+    """Return the news of a project for the organisers."""
+    lead = Text.of("project-led-by", name=project.lead_name)
+    notice = screen(
+        Text("project-new-news"),
+        Heading(project.title, summary=project.goal, meta=[Meta(Icon.PEOPLE, lead)]),
+        buttons=[_open_project(project)],
+    ).marked(Marker.ORGANISATION)
+    heading = _project_email_heading(project, Text("email-project-new"))
+    subject = Text.of("email-title-project-new", title=project.title)
+    return notice.reworded_for_email(heading, subject=subject)
 
 
 def leaving_notice(project: Project, name: str) -> Screen:

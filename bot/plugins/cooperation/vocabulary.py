@@ -1,4 +1,4 @@
-"""Russian and English words for matching needs with offers."""
+"""Russian and English words for matching needs with offers, and for reading a table of links."""
 
 from __future__ import annotations
 
@@ -13,3 +13,10 @@ GENERIC_OFFER_WORDS = (
     " поставщик производитель подрядчик партнер"
 )
 """Space-separated words that are on too many cards to tell one partner from another."""
+
+# Supplier, contractor, "who supplies", "from whom".
+SUPPLIER_HEADING = r"(?i)\b(?:поставщик|исполнитель|кто поставляет|от кого|supplier|seller)\b"
+# Recipient, buyer, customer, consumer, "to whom".
+CUSTOMER_HEADING = (
+    r"(?i)\b(?:получатель|покупатель|заказчик|потребитель|кому|customer|buyer|recipient)\b"
+)

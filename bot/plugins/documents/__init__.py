@@ -8,6 +8,7 @@ It needs no other plug-in. If `search` is loaded, it finds documents by their ti
 
 * `handlers`, `services` and `views` deal with documents and versions.
 * `review/` deals with requests for comments, the comments, and the drafter's answers.
+* `from_message` is the form that sends round a file from an organiser's message.
 * `uploads` and `process` extract the text of a version for the search.
 
 A file of any format can be a version or belong to a comment, and is passed on as it is. The text of

@@ -45,6 +45,10 @@ class NewReview(Callback, tag="revn"):
     document_version_id: int
 
 
+class NewDocumentReview(Callback, tag="revdoc"):
+    """Add a file and send it round for comments, in one form."""
+
+
 class CloseReview(Callback, tag="revc"):
     review_id: int
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import replace
 
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.framework.forms.engine import Answers
@@ -75,15 +76,33 @@ def describe_publishing(request: Request, version: DocumentVersion) -> list[Bloc
 
 
 def review_request_for_comments(request: Request, document_version: DocumentVersion) -> Review:
-    version = document_version
-    asked_ids = list_asked_ids(request, version.drafter_id)
+    document = request.store.use(DocumentRepository).find(document_version.document_id)
+    return _review_asking(request, document, document_version.file)
+
+
+def review_sent_file(request: Request, document: Document | None, file: str) -> Review:
+    """Review a request for comments on a file that is a new version of `document`, or a new one."""
+    review = _review_asking(request, document, file)
+    warnings = list(review.warnings)
+    if document:
+        warnings.insert(0, Text.of("review-adds-version", title=document.title))
+    return replace(
+        review,
+        quoted_keys=(forms.TITLE, forms.FILE, *review.quoted_keys),
+        edits=(*review.edits, {forms.TITLE: Text("label-document_title")}),
+        warnings=warnings,
+    )
+
+
+def _review_asking(request: Request, document: Document | None, file: str) -> Review:
+    asked_ids = list_asked_ids(request, document.drafter_id if document else None)
     warnings = []
-    versions = request.store.use(DocumentRepository).list_versions(version.document_id)
+    versions = request.store.use(DocumentRepository).list_versions(document.id) if document else []
     if any(other.is_in_review for other in versions):
         warnings.append(Text("review-will-close-earlier"))
     return Review(
         Text("review-preview"),
-        summary=_describe_sending(request, version.file, asked_ids),
+        summary=_describe_sending(request, file, asked_ids),
         cards=commonest_notice,
         quoted_keys=(forms.DUE, forms.REVIEW_NOTE),
         edits=(

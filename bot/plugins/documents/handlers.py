@@ -12,6 +12,7 @@ from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot
 from bot.features.ballots.callbacks import ShowBallotSubject
 from bot.features.home.views import menu_button
+from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.minutes.callbacks import ShowAllMinutes
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
@@ -54,7 +55,16 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.refusal import Refusal, refuse_if_cancelled
-from bot.plugins.documents import callbacks, form_reviews, forms, policies, services, uploads, views
+from bot.plugins.documents import (
+    callbacks,
+    form_reviews,
+    forms,
+    from_message,
+    policies,
+    services,
+    uploads,
+    views,
+)
 from bot.plugins.documents.models import (
     Document,
     DocumentVersion,
@@ -201,6 +211,7 @@ def show_documents(request: Request) -> Screen:
     buttons = []
     if is_staff:
         buttons.append(Button(Text("document-new"), callbacks.NewDocument()).as_primary())
+        buttons.append(Button(Text("review-new"), callbacks.NewDocumentReview()))
     buttons += list_tabs(request, callbacks.ShowDocuments())
     buttons.append(Button(Text("minutes-all"), ShowAllMinutes()))
     return screen(
@@ -479,6 +490,30 @@ def submit_review(request: Request, document_version: DocumentVersion, answers: 
     prepare_review(request, document_version)
     review_id = reviews.add(request, document_version, answers)
     return created(request, review_handlers.REVIEW, review_id)
+
+
+routes.part(SendToOrganisers)(from_message.offer)
+
+
+@routes.form(
+    callbacks.NewDocumentReview,
+    from_message.FORM,
+    permission=Permission.MANAGE,
+    refresh=show_documents,
+    initial=from_message.prepare,
+    preview=from_message.review,
+)
+def submit_sent_file(request: Request, answers: Answers) -> Screen:
+    """Add a file as a new document, or as a version of its namesake, and open its review."""
+    repository = request.store.use(DocumentRepository)
+    document = from_message.find_document(request, answers[forms.TITLE])
+    document_id = document.id if document else repository.add(answers[forms.TITLE], None)
+    file = answers[forms.FILE]
+    version_id = repository.add_version(document_id, file, "", request.now, is_sent=False)
+    created(request, VERSION, version_id)
+    if document is None:
+        created(request, DOCUMENT, document_id)
+    return submit_review(request, VERSION.get(request, version_id), answers)
 
 
 _ADOPTION = BallotSubject(

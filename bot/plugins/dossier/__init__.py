@@ -13,7 +13,7 @@ takes seconds and must not hold a transaction:
 
 The parts of the Word file:
 
-* `summary`: its first page, with the facts of `formalisation`.
+* `summary`: its first page, with the facts of `formalisation` and `legal_form`.
 * `chapters`: a module for each numbered chapter.
 * `column_tables`: the register's own columns, in the summary and in the chapters' tables.
 * `paper` numbers the chapters, and `page_fit` estimates whether the summary fits its page.

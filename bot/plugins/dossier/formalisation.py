@@ -6,12 +6,13 @@ from dataclasses import dataclass
 from enum import IntEnum, auto
 
 from bot.features.assembly.ballot_words import show_stored_title
-from bot.features.assembly.models import ASSEMBLY_ID, Decision, Verdict
 from bot.features.assembly.views import body_name
-from bot.features.decisions.wording import decision_source
+from bot.features.decisions.wording import decision_source, signed_words
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.rules import LEGAL_FORM_CODE, REGISTRATION_CODE
+from bot.framework.screen import Text
 from bot.lib.parsing.text import shorten_line
+from bot.plugins.dossier import legal_form
 from bot.plugins.dossier.contents import Contents
 from bot.plugins.dossier.labels import CLUSTER_TYPE_LABELS
 from bot.plugins.dossier.progress import count_progress
@@ -108,23 +109,40 @@ def _describe_specialised_organisation(contents: Contents) -> str:
     """Name it if the profile does. Until it is registered, say what is decided and planned."""
     profile = contents.profile
     name = shorten_line(profile.specialised_organisation or "", MAX_TYPED_CHARS)
+    form = _name_legal_form(contents)
     if profile.registration_number:
         key = "summary-registration-number"
         if contents.has_russian_identifiers:
             key = "summary-ogrn"
-        sentences = [name, contents.translate(key, number=profile.registration_number)]
+        sentences = [name, contents.translate(key, number=profile.registration_number), form]
+    elif name or form:
+        sentences = [name, form, _describe_registration(contents)]
     else:
-        sentences = [name or _describe_legal_form(contents), _describe_registration(contents)]
+        sentences = [_describe_coming_choice(contents), _describe_registration(contents)]
     sentences = [sentence for sentence in sentences if sentence]
     return ". ".join([*(each.removesuffix(".") for each in sentences[:-1]), *sentences[-1:]])
 
 
-def _describe_legal_form(contents: Contents) -> str:
-    translate = contents.translate
-    if decision := _find_legal_form_decision(contents):
+def _name_legal_form(contents: Contents) -> str:
+    """Name the form that the general assembly or, failing that, staff have chosen; "" if none."""
+    decision = legal_form.find_decision(contents.decisions.values(), contents.milestones)
+    if decision is None:
+        form = contents.profile.legal_form
+        return contents.translate("summary-form-named", form=form) if form else ""
+    source = decision_source(decision)
+    if decision.winners:
         titles = [contents.plain(show_stored_title(each)) for each in decision.winners.splitlines()]
-        form = shorten_line("; ".join(titles), MAX_TYPED_CHARS)
-        return translate("summary-form-chosen", form=form, source=decision_source(decision))
+        words = "; ".join(titles)
+    else:
+        words = contents.plain(signed_words(decision)).removesuffix(".")
+    if decision.ballot is None:
+        source = Text.of("summary-without-ballot", source=source)
+    form = shorten_line(words, MAX_TYPED_CHARS)
+    return contents.translate("summary-form-chosen", form=form, source=source)
+
+
+def _describe_coming_choice(contents: Contents) -> str:
+    translate = contents.translate
     if vote := contents.legal_form_vote:
         if vote.last_day is None:
             return translate("summary-form-put-to-vote")
@@ -133,17 +151,6 @@ def _describe_legal_form(contents: Contents) -> str:
     if milestone and milestone.is_open:
         return _describe_plan(contents, "summary-form-planned", milestone)
     return ""
-
-
-def _find_legal_form_decision(contents: Contents) -> Decision | None:
-    """Return the general assembly's latest choice that stands. Other bodies only advise it."""
-    for decision in reversed(contents.decisions.values()):
-        ballot = decision.ballot
-        if decision.body_id != ASSEMBLY_ID or decision.repealed_by_id or ballot is None:
-            continue
-        if ballot.is_on_legal_form and ballot.verdict is Verdict.ADOPTED and decision.winners:
-            return decision
-    return None
 
 
 def _describe_registration(contents: Contents) -> str:

@@ -22,6 +22,8 @@ class ClusterProfile:
 
     cluster_type: ClusterType | None = None
     specialisation: str | None = None
+    legal_form: str | None = None
+    """As staff name it. The general assembly's decision on it comes first."""
     specialised_organisation: str | None = None
     """The name of the legal entity that runs the cluster."""
     registration_number: str | None = None
@@ -46,6 +48,8 @@ class GapKind(StrEnum):
     LETTERHEAD = "letterhead"
     TEXTS = "texts"
     SIGNER = "signer"
+    REGISTRATION = "registration"
+    """The registered organisation lacks its name or its number."""
     INN = "inn"
     ROLE = "role"
     FULL_NAME = "full-name"

@@ -36,6 +36,7 @@ SIGNER_POST = "dossier_signer_post"
 SIGNER_NAME = "dossier_signer_name"
 CLUSTER_TYPE = "cluster_type"
 SPECIALISATION = "cluster_specialisation"
+LEGAL_FORM = "cluster_legal_form"
 SPECIALISED_ORGANISATION = "specialised_organisation"
 REGISTRATION_NUMBER = "registration_number"
 
@@ -46,6 +47,7 @@ _TEXT_FIELDS = {
     SIGNER_POST: "signer_post",
     SIGNER_NAME: "signer_name",
     SPECIALISATION: "specialisation",
+    LEGAL_FORM: "legal_form",
     SPECIALISED_ORGANISATION: "specialised_organisation",
     REGISTRATION_NUMBER: "registration_number",
 }
@@ -82,6 +84,7 @@ FORM = Form(
             label=Text("dossier-texts-organisation"),  # short enough to share a row of buttons
         ),
         optional_text(REGISTRATION_NUMBER, line_parser(40)),
+        optional_text(LEGAL_FORM, line_parser(100)),
     ),
     is_edit=True,
     summary=Text("dossier-texts-summary"),

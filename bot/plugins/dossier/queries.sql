@@ -3,7 +3,7 @@
 UPDATE cluster_settings
 SET cluster_type = :cluster_type, specialisation = :specialisation, specialised_organisation = :specialised_organisation,
     registration_number = :registration_number, addressee = :addressee, about = :about, proposals = :proposals,
-    signer_post = :signer_post, signer_name = :signer_name
+    signer_post = :signer_post, signer_name = :signer_name, legal_form = :legal_form
 WHERE id = 1;
 
 -- name: list_entered_shares

@@ -34,10 +34,10 @@ routes = Routes(Permission.SEE_MEETINGS)
 @routes.page(ShowSearch, path="/search", query_box=_BOX)
 def show_search(request: Request) -> Screen:
     sections = list_sections(request)
-    section = find_asked(request, request.query, sections)
+    results = services.search(request, request.query, sections)
+    section = find_asked(request, request.query, sections, results)
     if section is not None:
         return _show_section(request, section)
-    results = services.search(request, request.query, sections)
     shown = views.results_screen(
         request.query, results, sections, list_groups(request.app.features)
     )
@@ -58,10 +58,10 @@ def show_results(request: Request, inbox_item: InboxItem, callback: SearchForIte
         raise Refusal("button-expired")
     text = strip_html(inbox_item.html)[:MAX_MESSAGE_UTF16_UNITS]  # only its first keywords count
     sections = list_sections(request)
-    section = find_asked(request, text, sections)
+    results = services.search(request, text, sections)
+    section = find_asked(request, text, sections, results)
     if section is not None:
         return _show_section(request, section)
-    results = services.search(request, text, sections)
     shown = views.results_screen(text, results, sections, list_groups(request.app.features))
     if inbox_item.state is ItemState.HELD:
         shown = shown.append_buttons(send_button(inbox_item).as_fallback())

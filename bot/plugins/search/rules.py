@@ -10,7 +10,7 @@ from functools import lru_cache
 from bot.lib.parsing.matching import list_forms, list_keywords
 from bot.lib.parsing.text_folding import fold_spelling, respell_in_lookalikes, spell_roughly
 from bot.plugins.search.matching import Fragment, Keyword, correct_typo, list_words
-from bot.plugins.search.models import Entry, Hit
+from bot.plugins.search.models import Entry, Hit, Kind
 
 _MAX_FOLDED_ENTRIES = 10_000
 """About as many as a busy cluster has after 25 years."""
@@ -33,6 +33,13 @@ class Results:
     """
     corrections: Sequence[str]
     """The words that were taken in place of typed ones that are nowhere."""
+
+    @property
+    def has_record_with_all_words(self) -> bool:
+        """Whether anything but a section has every word, as typed, in its own title or text."""
+        records = (hit for hit in self.hits if hit.entry.kind is not Kind.SECTION)
+        is_found = any(len(hit.words_in_text) == len(self.terms) for hit in records)
+        return is_found and not self.corrections
 
 
 def search(text: str, entries: Sequence[Entry], kind_names: Mapping[str, str]) -> Results:

@@ -111,15 +111,19 @@ def _list_coming_meetings(request: Request) -> Iterator[FindableScreen]:
 
 
 def find_asked(
-    request: Request, text: str, sections: list[FindableScreen]
+    request: Request, text: str, sections: list[FindableScreen], results: rules.Results
 ) -> FindableScreen | None:
-    """Return the page whose label was typed, or else the first that covers all the keywords."""
+    """Return the page whose label was typed, or else the first that covers all the keywords.
+
+    A section that only has a similar name does not hide the records that have all the words.
+    """
     if rules.asks_for(text, list_names(request, "search-common-word")):
         return None  # several labels have it, and it names none of them
     words = list_words(text)
     candidates = [section for section in sections if list_words(section.label) == words]
     candidates += _list_coming_meetings(request)
-    candidates += sections
+    if not results.has_record_with_all_words:
+        candidates += sections
     for section in candidates:
         is_page = request.app.routes[type(section.callback)].is_read_only
         if is_page and rules.asks_for(text, section.names, section.details):

@@ -63,6 +63,8 @@ POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,), (0, 1), (1, 2
 """For each user, the positions of the dates that suit them."""
 ANONYMOUS_ANSWERS = (1, 0, 1, 2, 1, 0, 1)
 """For each user, the position of the option that they choose."""
+ADVISORY = "body-legal-force-advisory"
+"""The button that answers the question on the force of decisions, at a body's first meeting."""
 MEETING_LINK = "https://meet.example.org/assembly"
 XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
@@ -217,6 +219,8 @@ class AssemblyScript:
         await self._say(title, f"{day:%d.%m.%Y} {MORNING:%H:%M}")
         await self._press("meeting-mode-both" if MEETING_LINK in where else "meeting-mode-hall")
         await self._say(*where, "\n".join(agenda))
+        if button_label(self.driver, ADVISORY) in self.driver.labels(self.secretary):
+            await self._press(ADVISORY)
         await self._press("label-meeting_chair")
         await self._say(self.representatives[chair])
 

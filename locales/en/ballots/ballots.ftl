@@ -71,6 +71,9 @@ ballot-verdict-no_quorum = No quorum
 ballot-verdict-run_off = A run-off is needed
 ballot-verdict-tie = A tie
 ballot-verdict-ordered = Put in order
+ballot-verdict-advisory-adopted = Recommendation adopted
+ballot-verdict-advisory-not_adopted = Recommendation not adopted
+ballot-verdict-advisory-ordered = Order recommended
 ballot-verdict-procedural-adopted = Accepted
 ballot-verdict-procedural-not_adopted = Rejected
 
@@ -250,10 +253,8 @@ result-quorum-missed = The quorum was missed by { $count ->
         [one] { $count } organisation
        *[other] { $count } organisations
     }.
-result-unsigned = The result becomes final when the minutes are signed.
 result-undecided = Nothing was decided.
 result-cancelled = The result was cancelled and has no effect.
-result-final-since = It became final on { $day }.
 result-bars = How the votes fell
 result-share = · { $percent }%
 result-place = { $place ->
@@ -316,7 +317,7 @@ result-news = { $verdict ->
     }
 result-unvoted = No votes: { $names }
 result-others-unvoted = The other options got no votes.
-result-is-final = The result is final.
+result-as-recommendation = { $verdict } (a recommendation)
 result-silent = Of those present, { $count } did not vote.
 result-too-few-voted = { $present } of the { $of } were present, but a secret ballot needs a quorum of votes cast.
 result-invalid = { $count ->

@@ -18,6 +18,9 @@ minutes-took-part = { $count } of { $of } { $of ->
        *[other] organisations
     } took part
 minutes-draft = Draft minutes
+minutes-draft-opening = Opening part
+minutes-draft-hint = Under each item, type what was heard and decided, such as “Decided: approve the plan (8 for, 1 abstained)”. “Add the note” saves the notes of all items at once.
+minutes-draft-labelled = <b>{ $label }</b>{ $text }
 minutes-not-issued = The minutes are not issued yet
 minutes-resolutions = Resolved
 minutes-no-resolutions = These minutes have no resolutions. The agenda and the discussion are in their file.

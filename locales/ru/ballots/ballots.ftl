@@ -73,6 +73,9 @@ ballot-verdict-no_quorum = Кворума нет
 ballot-verdict-run_off = Нужен второй тур
 ballot-verdict-tie = Голоса разделились поровну
 ballot-verdict-ordered = Порядок определён
+ballot-verdict-advisory-adopted = Рекомендация принята
+ballot-verdict-advisory-not_adopted = Рекомендация не принята
+ballot-verdict-advisory-ordered = Порядок рекомендован
 ballot-verdict-procedural-adopted = Предложение принято
 ballot-verdict-procedural-not_adopted = Предложение отклонено
 
@@ -263,10 +266,8 @@ result-quorum-missed = Для кворума не хватило { $count ->
         [one] { $count } организации
        *[other] { $count } организаций
     }.
-result-unsigned = Итог станет окончательным, когда подпишут протокол.
 result-undecided = Голосование не состоялось.
 result-cancelled = Итог отменён и силы не имеет.
-result-final-since = Итог стал окончательным { $day }.
 result-bars = Как распределились голоса
 result-share = · { $percent } %
 result-place = { $place }-е место
@@ -328,7 +329,7 @@ result-news = { $verdict ->
     }
 result-unvoted = Без голосов: { $names }
 result-others-unvoted = Остальные варианты — без голосов.
-result-is-final = Итог окончательный.
+result-as-recommendation = { $verdict } (рекомендация)
 result-silent = { $count ->
         [one] Не голосовала { $count }
        *[other] Не голосовали { $count }

@@ -21,6 +21,9 @@ minutes-took-part = { $count ->
        *[other] организаций
     }
 minutes-draft = Проект протокола
+minutes-draft-opening = Вводная часть
+minutes-draft-hint = Напишите под каждым вопросом, что слушали и что решили, например: «Решили: утвердить план (8 за, 1 воздержался)». Кнопка «Записать» сохранит записи сразу по всем вопросам.
+minutes-draft-labelled = <b>{ $label }</b>{ $text }
 minutes-not-issued = Протокол ещё не оформлен
 minutes-resolutions = Решили
 minutes-no-resolutions = Решений в этом протоколе нет. Повестка и выступления — в его файле.

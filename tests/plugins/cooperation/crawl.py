@@ -56,9 +56,12 @@ async def _add_cooperation(cluster: Cluster) -> None:
 
 
 STEPS = {Stage.RECORDS_ADDED: _add_cooperation}
+_LINK_TABLE = f"{PARTICIPANTS[OWN].short_name} | {PARTICIPANTS[THIRD].short_name} | Поддоны"
 NEEDED_ANSWERS = {
     "link_customer": users.participant(THIRD + 1).short_name,
+    "link_table": _LINK_TABLE,
 }
+EXACT_ANSWERS = {"link_table": _LINK_TABLE}
 OPEN_TO_LINKS = {"ShowLink", "ShowProject"}
 ORGANISATION_COLUMNS = {("links", "asked_id")}
 

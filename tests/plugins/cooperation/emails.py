@@ -20,6 +20,10 @@ def _leave_project(request: Request) -> None:
     cooperation.leave_project(request, project, ActingFor(organisation_id, name, is_entered=False))
 
 
+def _tell_staff_of_project(request: Request) -> None:
+    cooperation.tell_staff_of_project(request, load_latest(request, "project"))
+
+
 def _enter_link(request: Request) -> None:
     """State the latest link again, as staff."""
     link_id = cooperation.add_link(
@@ -49,6 +53,7 @@ def _change_link(request: Request) -> None:
 
 STEPS = [
     _leave_project,
+    _tell_staff_of_project,
     _enter_link,
     _confirm_link,
     _dispute_link,
@@ -57,4 +62,7 @@ STEPS = [
 TYPES_WITH_OWN_STEPS = ["link"]
 """Its notice goes to other readers in each state, so only the steps above send what is real."""
 
-WITHOUT_REVIEW = {"project participant left": "A button sends it, with nobody's typed words."}
+WITHOUT_REVIEW = {
+    "project participant left": "A button sends it, with nobody's typed words.",
+    "project created": "It repeats the title, goal and lead, which the review shows.",
+}

@@ -97,7 +97,10 @@ _SENDING_A_VERSION = (
     *("form review", "form document_version", "form document_version_edit"),
     *("PublishVersion", "form proposal"),
 )
-PUBLICATIONS = [(_SENDING_A_VERSION, "PrivateDocument PrivateWording", INSIDERS)]
+PUBLICATIONS = [
+    ((*_SENDING_A_VERSION, "form document_review"), "PrivateDocument PrivateWording", INSIDERS),
+    (["form document_review"], "StaffJotting", INSIDERS),
+]
 _MY_DOCUMENTS = f"SELECT id FROM documents WHERE drafter_id IN ({MY_ORGANISATION})"
 OWNED = {
     "document": _MY_DOCUMENTS,

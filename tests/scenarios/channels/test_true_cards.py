@@ -193,7 +193,7 @@ async def test_a_reminder_shrinks_the_notice_and_is_corrected_in_its_place(clust
 async def test_earlier_list_of_replies_loses_an_organisation_that_leaves_the_body(cluster):
     """Nobody there has the notice, so no recall redraws the meeting's cards."""
     await add_by_name(cluster, "ООО «Тихая»")
-    council = Body(name="Совет", member_ids=(1, 2, 3, 4))
+    council = Body(name="Совет", member_ids=(1, 2, 3, 4), has_chosen_force=True)
     body_id = await as_organiser(cluster, lambda request: bodies.add(request, council))
     await call_meeting(cluster)
     await cluster.execute(f"UPDATE meetings SET body_id = {body_id}")
@@ -360,7 +360,7 @@ async def test_a_recount_says_what_the_result_was(cluster):
     assert "Было" not in cluster.messages(BEN)[index]["text"]
     await assembly.enter_hands(cluster, vote.ballots[0], {2: "against", 3: "against"})
     await advance_time(cluster, seconds=5)
-    assert "Было: Решение принято · За: 2" in cluster.messages(BEN)[index]["text"]
+    assert "Было: Рекомендация принята · За: 2" in cluster.messages(BEN)[index]["text"]
 
 
 async def test_a_meeting_is_not_offered_on_a_date_that_has_passed(cluster):

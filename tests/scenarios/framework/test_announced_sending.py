@@ -167,7 +167,7 @@ async def test_reopening_a_milestone_first_quotes_the_result_that_it_deletes(wor
     await add_item(world, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-development"))
     await world.presses(ORGANISER, ru("action-done"))
     await world.says(ORGANISER, "Издано 500 экземпляров")
-    await world.presses(ORGANISER, ru("action-today"), ru("form-send-milestone_result"))
+    await world.presses(ORGANISER, ru("form-send-milestone_result"))
 
     question = await world.presses(ORGANISER, ru("action-reopen"))
 

@@ -69,7 +69,7 @@ async def test_report_is_saved_once(cluster: World) -> None:
 async def test_milestone_closed_by_two_organisers_is_told_once(cluster: World) -> None:
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await open_item(cluster, organiser, "Каталог")
-        await cluster.presses(organiser, ru("action-done"), ru("form-skip"), ru("action-today"))
+        await cluster.presses(organiser, ru("action-done"), ru("form-skip"))
     await double_tap(cluster, ru("form-send-milestone_result"), ORGANISER, SECOND_ORGANISER)
     await wait(cluster, days=1)
     assert await count_journal_entries(cluster, "action_item done") == 1

@@ -182,7 +182,7 @@ async def test_jobs_end_with_a_new_message_to_a_member(tmp_path: Path):
         secretary = open_hint(world.telegram, hints["milestone"])
         await world.settle()
         await world.presses_keys(
-            secretary, "action-done", "form-skip", "action-today", "form-send-milestone_result"
+            secretary, "action-done", "form-skip", "form-send-milestone_result"
         )
         milestone_title, _result = load_content(Language.RU).overdue_milestone
         assert milestone_title in await _read_outcome(world, "milestone")
@@ -191,7 +191,7 @@ async def test_jobs_end_with_a_new_message_to_a_member(tmp_path: Path):
         await world.settle()
         await world.presses_keys(voter, "guide-option-association")
         result = await _read_outcome(world, "vote")
-        assert result.startswith("Решение принято")
+        assert result.startswith("Рекомендация принята")
         assert "■" in result, "it has the count"
 
 

@@ -50,6 +50,7 @@ FOR_STAFF = {
     "error notice",
     "list read",
     "organiser added",
+    "project created",
     "restore notice",
     "secretary left",
     "staff roadmap news",

@@ -8,6 +8,7 @@ A plug-in's `tests/plugins/NAME/crawl.py` may define these names, by the module 
 * inputs.py: `OBJECTS`, `VALUES` and `NEEDED_ANSWERS`, which join the tables of those names.
 * expectations.py: `SECRETS`, `SECRET_PATTERNS` and `PUBLICATIONS` say who may read what, and
   `TABLES`, `ROUTE_GRANTS` and `OWNED` who may change what.
+* tests/system/test_every_form_page.py: `EXACT_ANSWERS`, which join the table of that name.
 * chat.py: `SEARCH_BUTTONS`, which search for the text that was just typed.
 * growth.py: `UNCOPIED_TABLES`, which do not grow with the register, and `ORGANISATION_COLUMNS`.
 * ../true_buttons.py: `TICKS` and `KNOWN_GAPS`, which join the tables of those names.

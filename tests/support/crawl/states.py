@@ -2,10 +2,17 @@
 
 from __future__ import annotations
 
-from bot.features.absentee.callbacks import AddQuestion, CloseEarly, SendNow
+from bot.features.absentee.callbacks import (
+    AddQuestion,
+    CloseEarly,
+    NewLegalFormBallot,
+    SendNow,
+    ShowGuide,
+)
 from bot.features.announcements.callbacks import KeepNewText, NewAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
+from bot.features.bodies.callbacks import ApplyForce
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.inbox.callbacks import FillForm
@@ -17,7 +24,7 @@ from bot.features.meetings.attendance.callbacks import (
     SetGuestPresence,
     TickAttendance,
 )
-from bot.features.meetings.callbacks import NoteMessage, SendAndChangeAnswer
+from bot.features.meetings.callbacks import NoteMessage
 from bot.features.meetings.hall.callbacks import (
     AskForHands,
     CloseInHall,
@@ -36,6 +43,7 @@ from bot.features.minutes.callbacks import (
 )
 from bot.features.people import callbacks as people
 from bot.features.polls.callbacks import NewOpinionPoll
+from bot.features.roadmap.callbacks import KeepDone
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -157,11 +165,15 @@ STATES = (
         )
         for id_ in (RUNNING, FOREIGN)
     ),
+    State(
+        [ApplyForce(RUNNING)],
+        [assembly.ShowAgendaItem(first_item(RUNNING)), "Решили: утвердить план"],
+        sql="UPDATE bodies SET legal_force = 'statutory'",
+    ),
     State([MarkInBallotHall(HALL_BALLOTS[0], NEIGHBOUR, 0)]),
     State([AddGroupToCounts(RUNNING, NEIGHBOUR)], _MISS_VOTE),
     State([SaveTicksAsLeft(RUNNING)], [TickAttendance(RUNNING)]),
     State([NoteMessage, FillForm], [home.ShowMenu(), "Запись"]),
-    State([SendAndChangeAnswer], [Role.EMAIL_MEMBER, home.ShowMenu(), "Не приду"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
     *(
@@ -216,6 +228,13 @@ STATES = (
     State([forms.RestartForm], _FIND_DRAFT),
     State([forms.RestoreDraft], [*_FIND_DRAFT, forms.LeaveForm]),
     State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
+    # The decision that completed an item is repealed.
+    State(
+        [KeepDone(1)],
+        initial_sql="""UPDATE action_items SET state = 'done', done_on = due, decision_id = 1
+            WHERE id = 1""",
+        sql="UPDATE decisions SET repealed_by_id = (SELECT max(id) FROM decisions) WHERE id = 1",
+    ),
     *collect_items("crawl", "STATES"),
 )
 
@@ -233,6 +252,15 @@ QUESTION_STATES = (
         for sql in (
             "UPDATE listings SET position = 'Советник'",
             "UPDATE action_items SET text = 'Составить смету'",
+        )
+    ),
+    # No body has chosen the force of its decisions.
+    *(
+        State([start], [page], sql="UPDATE bodies SET has_chosen_force = 0")
+        for start, page in (
+            (assembly.NewMeeting(), assembly.ShowMeetings()),
+            (assembly.NewAbsenteeVote(), assembly.ShowBallots()),
+            (NewLegalFormBallot(), ShowGuide()),
         )
     ),
     # A cancelled choice is sent again.

@@ -32,6 +32,7 @@ FIXED_FIELDS = {
     "own_legal_forms": "Once saved, they are edited as the options of a choice.",
     "action_achieved_result": "A new item is not done. The road map's scenarios enter it later.",
     "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
+    "first_legal_force": "It is saved in the rules of the body, and is edited there.",
     "organisation_same": "It decides whether a record is added at all. A merge corrects it.",
     "organisation_vote": '"Change status" changes it later.',
     "poll_kind": "Answers about dates mean nothing in an opinion poll. Such a poll is sent anew.",
@@ -51,6 +52,8 @@ ELECTION_FIELDS = {
 
 See features/bodies/test_elections.py and features/absentee/test_starting_a_vote.py.
 """
+ONCE_FIELDS = {"first_legal_force"}
+"""Asked only of a body that never chose: see features/bodies/test_force.py."""
 LATER_FIELDS = {"ballot_correction"}
 """Asked only once somebody has voted: see features/absentee/test_absentee.py."""
 
@@ -75,7 +78,7 @@ def _parametrise_by_field() -> pytest.MarkDecorator:
     seen_kinds = set()
     for name, record_type in ALL_FEATURES.record_types.items():
         for position, question in enumerate(record_type.editing.form.questions):
-            if question.key in REPLACING_FIELDS | ELECTION_FIELDS | LATER_FIELDS:
+            if question.key in REPLACING_FIELDS | ELECTION_FIELDS | ONCE_FIELDS | LATER_FIELDS:
                 continue
             kind = (question.widget, question.input_kind, question.is_picker)
             marks = []

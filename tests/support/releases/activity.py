@@ -120,7 +120,9 @@ class Activity:
             request.store.bodies.replace_members(body_id, member_ids)
             return body_id
 
-        return await as_person(self.world, SECRETARY, add)
+        body_id = await as_person(self.world, SECRETARY, add)
+        await self.world.choose_force()
+        return body_id
 
     # Absentee votes
 
@@ -378,7 +380,7 @@ class Activity:
             answers = {"action_text": text, "action_due": due.isoformat(), "action_for": "nobody"}
             await self.submit(NewRoadmapItem(), answers | {"action_phase": "0"})
         await self.press(MarkReached(await self.find_latest_id("action_items")))
-        await self.world.says(SECRETARY, "Осмотрены три площадки", "сегодня")
+        await self.world.says(SECRETARY, "Осмотрены три площадки")
         await self.world.presses_keys(SECRETARY, "form-send-milestone_result")
 
     async def _postpone_milestone(self) -> None:

@@ -330,6 +330,7 @@ class Actions:
             "meeting_start": f"{starts_at.astimezone(ZONE):%Y-%m-%dT%H:%M}",
             "meeting_until": f"{ends_at.astimezone(ZONE):%Y-%m-%dT%H:%M}",
             "meeting_format": "hall",
+            "first_legal_force": "advisory",
             "meeting_place": "Технопарк",
             "meeting_agenda": "О плане работы",
             "meeting_chair": str(self.person_id(chair)) if chair else "",
@@ -382,6 +383,7 @@ class Actions:
         numbered = "\n".join(f"{number}. {text}" for number, text in enumerate(texts, 1))
         answers = proposal.to_answers(numbered if count > 1 else texts[0])
         answers |= {"absentee_body": str(body), "absentee_opens_at": "now"}
+        answers["first_legal_force"] = "advisory"
         reply = self.cluster.fill_in(user, callbacks.NewAbsenteeVote(), answers)
         is_valid = proposal.is_valid(model) and model.list_voters(
             model.list_members(body), {proposal.left_out} - {None}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from bot.features.meetings.attendance.callbacks import CheckIn
-from bot.features.meetings.callbacks import NoteMessage, SendAndChangeAnswer
+from bot.features.meetings.callbacks import NoteMessage
 from tests.support.simulation.cluster import Cluster
 from tests.support.true_buttons import HeldButton, list_acting
 
@@ -34,7 +34,7 @@ def find_untrue_cards(cluster: Cluster) -> Iterator[str]:
 
 
 def _is_known_gap(cluster: Cluster, message_id: int, button: HeldButton) -> bool:
-    """Return whether it offers to note or send a typed text, or another meeting's check-in.
+    """Return whether it offers to note a typed text, or another meeting's check-in.
 
     The offer is a question about one message, and follows no record. It is checked when answered.
 
@@ -42,7 +42,7 @@ def _is_known_gap(cluster: Cluster, message_id: int, button: HeldButton) -> bool
     come to offer the second one's, and keep that after its end. The refusal then says so.
     """
     callback = cluster.codec.decode(button.data)
-    if isinstance(callback, NoteMessage | SendAndChangeAnswer):
+    if isinstance(callback, NoteMessage):
         return True
     if not isinstance(callback, CheckIn):
         return False

@@ -46,7 +46,7 @@ def options(*titles: str) -> tuple[Option, ...]:
 async def add_body(world: World, name: str, organisation_ids: Sequence[int], **rules: Any) -> int:
     def work(request: Request) -> int:
         bodies = request.store.bodies
-        body = replace(bodies.get(bodies.add(name)), **rules)
+        body = replace(bodies.get(bodies.add(name)), has_chosen_force=True, **rules)
         bodies.update(body)
         bodies.replace_members(body.id, organisation_ids)
         return body.id

@@ -23,9 +23,11 @@ async def create_body(world: World, name: str, *members: str) -> str:
     await open_bodies(world)
     await world.presses(ORGANISER, ru("body-new"))
     await world.says(ORGANISER, name, *members)
-    return await world.presses(
+    card = await world.presses(
         ORGANISER, ru("form-complete") if members else ru("pick-none"), ru("form-send-body")
     )
+    await world.choose_force()
+    return card
 
 
 async def set_assembly_rule(world: World, field_key: str, choice_key: str) -> str:

@@ -152,7 +152,7 @@ async def go_through_agenda(world: World) -> None:
         if ballot := ballots.get(number):
             world.clock.current_time = ballot.opens_at
             result = await vote_on_item(world, ballot)
-            assert "Решение принято" in result
+            assert "Рекомендация принята" in result
             check_numbers(result, ballot)
         await enter_reference_notes(world, number)
 
@@ -263,7 +263,7 @@ async def hold_run_off(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-29 18:01")
     await world.settle()
     head = members()[0].person
-    result = _latest_message(world, head, "Решение принято")
+    result = _latest_message(world, head, "Рекомендация принята")
     for line in ("Ассоциация — 11", "АНО — 7", "Воздержались — 1"):
         assert line in result
     browser = await telegram_user_browser(world, head)

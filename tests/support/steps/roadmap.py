@@ -24,12 +24,7 @@ HEAD, METHODIST, OFFICIAL = 2001, 2023, 2025
 ASSEMBLY_TIME = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
 EVERYBODY, STAFF = ru("action-for-everybody"), ru("action-for-staff")
 NOBODY = ru("action-for-nobody")
-MARK_DONE = (
-    ru("action-done"),
-    ru("form-skip"),
-    ru("action-today"),
-    ru("form-send-milestone_result"),
-)
+MARK_DONE = (ru("action-done"), ru("form-skip"), ru("form-send-milestone_result"))
 """The presses on a milestone's card that close it today, without a result."""
 OWNER, OWNER_NAME = VOTER_BASE + 2, "Обь-Имплант"
 OTHER, OTHER_NAME = VOTER_BASE + 3, users.participant(3).short_name

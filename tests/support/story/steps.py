@@ -152,11 +152,7 @@ async def start_the_road_map(story: Story) -> None:
     await secretary.fills(template_date=story.meeting_day.isoformat())
     await secretary.presses("page-next", "form-send-roadmap_template")
     await secretary.presses(
-        "template-register",
-        "action-done",
-        "action-today",
-        "page-next",
-        "form-send-milestone_result",
+        "template-register", "action-done", "page-next", "form-send-milestone_result"
     )
     await secretary.opens_section("menu-roadmap")
     await secretary.sees(story.label("template-legal_form"))
@@ -202,6 +198,7 @@ async def call_the_meeting(story: Story) -> None:
     await chat.presses("shortcut-meeting")
     await chat.takes_the_offer()  # of the title
     await chat.takes_the_offer()  # of the hall
+    await chat.presses("body-legal-force-founding_preparatory")
     await story.camera.chat("review-chat", chat.screen, first=chat.screen)
     await chat.press(story.label("meeting-invite", count=len(story.organisations)))
     secretary = story.secretary

@@ -40,7 +40,9 @@ UNASKED_QUESTIONS = {
     "absentee_vote_edit": {
         *_ONLY_OF_NEW_BALLOTS,
         "absentee_split",  # an edit rewords one ballot, and never makes several of it
+        "first_legal_force",
     },
+    "meeting_edit": {"first_legal_force"},  # it is asked when a meeting or a ballot is called
     "ballot_edit": _ONLY_OF_NEW_BALLOTS,
     # An answer is never printed more openly than its request first promised.
     "figure_request_edit": {"figure_in_total"},

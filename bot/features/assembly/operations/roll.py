@@ -225,10 +225,12 @@ def fix_roll(context: Context, meeting_id: int) -> int:
 
 
 def save_roll(context: Context, meeting: MeetingT, seats: Sequence[Seat]) -> MeetingT:
-    """Make these seats the meeting's roll, fix its quorum rule, and return it as saved."""
+    """Make these seats the meeting's roll, fix its quorum and force, and return it as saved."""
+    terms = get_meeting_terms(context, meeting)
     meeting = replace(
         meeting,
-        quorum=get_meeting_terms(context, meeting).quorum,
+        quorum=terms.quorum,
+        legal_force=terms.legal_force,
         roll_version=max((seat.roll_version for seat in seats), default=0),
     )
     context.store.seats.replace_all(meeting.id, seats)
@@ -249,9 +251,10 @@ def list_in_hall_ids(
 
 
 def get_meeting_terms(context: Context, meeting: Meeting) -> VotingTerms:
-    """Return the present rules of a meeting's body, with its own quorum once that is fixed."""
+    """Return the present rules of a meeting's body, with its own quorum and force once fixed."""
     terms = context.store.bodies.get(meeting.body_id).terms
-    return replace(terms, quorum=meeting.quorum or terms.quorum)
+    legal_force = meeting.legal_force or terms.legal_force
+    return replace(terms, quorum=meeting.quorum or terms.quorum, legal_force=legal_force)
 
 
 def to_seats(members: Sequence[Member], stored_seats: Sequence[Seat]) -> list[Seat]:

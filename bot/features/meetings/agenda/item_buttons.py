@@ -25,6 +25,7 @@ from bot.features.meetings.attendance import cards as attendance_cards
 from bot.features.meetings.attendance.rules import has_anybody_come
 from bot.features.meetings.attendance.seats import count_quorum
 from bot.features.minutes.signers import may_issue
+from bot.features.minutes.views import begin_issue, open_button
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.request import Context, Request
@@ -56,18 +57,14 @@ def onwards_button(state: ItemState) -> Button:
         return Button(Text("item-go-here"), GoToItem(item.id, state.current.number))
     if state.following:
         return Button(Text("item-next"), GoToItem(state.following.id, item.number))
-    return _issue_button(state.meeting)
-
-
-def _issue_button(meeting: Meeting) -> Button:
-    return Button(Text("item-issue"), callbacks.IssueMinutes(meeting.id))
+    return Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
 
 
 def issue_after_end_button(request: Request, meeting: Meeting) -> Button | None:
     """Return the way to the minutes once a meeting is finished or its announced end has passed."""
     is_over = meeting.is_finished or request.now >= meeting.ends_at
     if is_over and may_issue(request, meeting):
-        return _issue_button(meeting)
+        return Button(Text("item-issue"), begin_issue(request, meeting))
     return None
 
 
@@ -91,7 +88,8 @@ def minuting_buttons(request: Request, state: ItemState) -> list[Button]:
     if not state.is_current:
         buttons.append(Button(Text("item-current"), _show(state.current)))
     buttons.append(add_vote_button(item))
-    if issue := issue_after_end_button(request, state.meeting):
+    issue = issue_after_end_button(request, state.meeting)
+    if issue and issue.label != onwards.label:
         buttons.append(issue)
     return buttons
 
@@ -165,6 +163,7 @@ def other_buttons(request: Request, state: ItemState) -> list[Button | None]:
         buttons.append(Button(Text("item-previous"), _show(state.previous)))
     if state.is_minuting:
         buttons.append(attendance_cards.projector_button(request, state.meeting))
+        buttons.append(open_button(state.meeting.id, "minutes-draft").not_in_chat())
     has_begun = state.meeting.stage(request.now) is not MeetingStage.BEFORE
     if state.is_runner and has_begun and list_correctable(request, item):
         buttons.append(

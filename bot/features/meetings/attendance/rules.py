@@ -147,6 +147,19 @@ def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None
     return find_listing(representatives, seat.rsvp_by) or find_main(representatives)
 
 
+def announced_deputy(seat: Seat, listings: Sequence[Listing]) -> Listing | None:
+    """Return who is meant by "a colleague will come", if only one representative can be.
+
+    The colleague comes in place of whoever answered or, if that is no representative, the main one.
+    """
+    if seat.rsvp is not Rsvp.COLLEAGUE:
+        return None
+    representatives = filter_representatives(listings)
+    replaced = find_listing(representatives, seat.rsvp_by) or find_main(representatives)
+    others = [listing for listing in representatives if listing is not replaced]
+    return others[0] if replaced and len(others) == 1 else None
+
+
 def as_entered(seat: Seat, listings: Sequence[Listing]) -> Seat:
     """Return a seat as staff's tick checks it in. One that is present keeps its details.
 

@@ -93,7 +93,7 @@ def build_sign_in_sheet(request: Request, meeting: Meeting) -> LazyFile:
 def _find_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None:
     """Return the listed person who has come or, if nobody has, who is expected."""
     if not seat.is_present:
-        return rules.expected_attendee(seat, listings)
+        return rules.expected_attendee(seat, listings) or rules.announced_deputy(seat, listings)
     return find_listing(listings, seat.attendee_id)
 
 

@@ -7,6 +7,8 @@
 * `views` has what the two share, and `state` who is there and what can still be entered.
 * `secret_warning`: who cannot vote secretly by phone, and what to do about it.
 * `paper_count`: entering only the totals, of a paper ballot or of a show of hands.
+* `typed_resolutions`: the vote on a resolution that was typed in the notes.
+* `draft_item`: an item, with its notes and votes, as a section of the draft minutes.
 * `who_was_there`: correcting who was in the hall for one decision, typed or voted.
 * `tasks`: a representative's tasks to check in and to vote.
 

@@ -17,22 +17,17 @@ from bot.features.assembly.models import (
     Meeting,
     MeetingStage,
     Procedure,
-    Timing,
-    Verdict,
 )
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
-from bot.features.assembly.operations.cards import redraw_business
 from bot.features.assembly.operations.corrections import changes_ballot, changing_facts
-from bot.features.assembly.operations.roll import list_in_hall_ids, load_turnout
+from bot.features.assembly.operations.roll import list_in_hall_ids
 from bot.features.ballots import forms, hall_form
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
-from bot.features.decisions import typed
-from bot.features.decisions.views import choose_hall_button, describe_doubt, typed_resolution_rows
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
@@ -55,8 +50,7 @@ from bot.features.meetings.hall.hands_in_chat import ask_about_selected, chat_sc
 from bot.features.meetings.hall.hands_page import hall_page
 from bot.features.meetings.hall.selection import Selection, save_selection
 from bot.features.meetings.hall.state import Hall, load_hall
-from bot.features.minutes.forms import ISSUE_FORM
-from bot.framework.confirmation import Confirmation, UnconfirmedError, require_agreement
+from bot.framework.confirmation import Confirmation, UnconfirmedError
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
 from bot.framework.forms.questions import text_question
@@ -74,7 +68,6 @@ from bot.framework.screen import (
     Marker,
     ReplyKind,
     Screen,
-    Table,
     Text,
     lines,
     screen,
@@ -164,83 +157,7 @@ def offer_title(request: Request, agenda_item: AgendaItem) -> Answers:
 def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
     meeting = services.get_meeting(request, agenda_item)
     motion = Ballot(meeting_id=meeting.id, agenda_item_id=agenda_item.id, question=answers["text"])
-    return _show_new(request, request.store.ballots.add(motion))
-
-
-@routes.page(callbacks.ChooseTypedResolution)
-def choose_typed_resolution(request: Request, meeting: Meeting) -> Screen:
-    rows = typed_resolution_rows(request.store.agenda.list_for(meeting.id))
-    if not rows or meeting.cancel_reason or request.store.decisions.list_typed(meeting.id):
-        return access.show_card(request, meeting)
-    return screen(
-        Heading(Text("typed-which-was-voted")),
-        Table(rows, lambda row: row),
-        buttons=[Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back()],
-        source=callbacks.ChooseTypedResolution(meeting.id),
-    )
-
-
-@routes.button(callbacks.VoteOnTyped, refresh=show_item)
-def vote_on_typed(request: Request, agenda_item: AgendaItem, digest: int) -> Screen:
-    """Move a typed resolution from the notes into a motion, and ask how people voted.
-
-    The motion keeps the resolution's moment: those who have joined or come since are not in it,
-    and those who have left since are. If that hall had no quorum, the motion waits for one.
-    """
-    store = request.store
-    meeting = services.get_meeting(request, agenda_item)
-    place = typed.find_place(agenda_item, digest)
-    if ballot := _find_adopted_motion(request, agenda_item, place):
-        return _drop_repeated_resolution(request, agenda_item, place, ballot)
-    item = typed.take_up_drafts(request, agenda_item)
-    if nearest := typed.list_in_doubt(request, item).get(place):
-        doubt, explanation = describe_doubt(request, item, item.moments[place], nearest)
-        blocks = (Heading(doubt), explanation)
-        yes = Text("typed-was-before")
-        choose = [choose_hall_button(item, digest)]
-        require_agreement(request, Confirmation(blocks, yes, is_destructive=False, instead=choose))
-        item = typed.save_moment(request, item, place, nearest)
-
-    text, moment = typed.list_typed(item)[place]
-    words, remarks = typed.split_off_vote(text)
-    question = forms.parse_question(words)
-    motion = Ballot(meeting_id=meeting.id, agenda_item_id=item.id, question=question)
-    is_void = moment.hall_ids is not None and not load_turnout(request, meeting).has_quorum(moment)
-    if moment.timing is not Timing.DRAFT and not is_void:
-        motion = replace(motion, typed_moment=moment.encode())
-    motion = store.ballots.add(motion)  # first, or the roll would lose the moment's newcomers
-    typed.take_out_resolution(request, item, place)
-    redraw_business(request, meeting.id)
-    # A form of minutes that was begun before this vote would be refused at its last press.
-    if draft := store.drafts.find(request.actor.id, ISSUE_FORM.name, meeting.id):
-        store.drafts.delete(request.actor.id, draft)
-    shown = _show_new(request, motion)
-    if remarks:
-        return shown.prepend(Text.of("typed-vote-left-out", words="; ".join(remarks)))
-    return shown
-
-
-def _find_adopted_motion(request: Request, item: AgendaItem, place: int) -> Ballot | None:
-    """Return the item's adopted motion that has the very words of a typed resolution."""
-    words, _remarks = typed.split_off_vote(typed.split_resolutions(item)[place])
-    for ballot in request.store.ballots.list_for_meeting(item.meeting_id):
-        is_standing = ballot.agenda_item_id == item.id and not ballot.cancel_reason
-        has_same_words = ballot.question.casefold().rstrip(".") == words.casefold().rstrip(".")
-        if is_standing and has_same_words and ballot.verdict is Verdict.ADOPTED:
-            return ballot
-    return None
-
-
-def _drop_repeated_resolution(
-    request: Request, item: AgendaItem, place: int, ballot: Ballot
-) -> Screen:
-    """Offer to keep only the ballot. A second one would stay in the minutes even if cancelled."""
-    question = Heading(Text("typed-is-voted-already"), summary=ballot.question)
-    yes = Text("typed-keep-only-vote")
-    require_agreement(request, Confirmation([question], yes, is_destructive=False))
-    typed.take_out_resolution(request, item, place)
-    redraw_business(request, item.meeting_id)
-    return show_item(request, request.store.agenda.get(item.id))
+    return show_new(request, request.store.ballots.add(motion))
 
 
 def start_ballot(request: Request, agenda_item: AgendaItem) -> Answers:
@@ -282,16 +199,16 @@ def review_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -
 def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
     services.check_is_changeable(request, agenda_item)
     ballot = _read_ballot(request, agenda_item, add_new_body(request, answers))
-    return _show_new(request, request.store.ballots.add(ballot))
+    return show_new(request, request.store.ballots.add(ballot))
 
 
 @routes.button(callbacks.NextRoundInHall, refresh=show_hands)
 def prepare_next_round(request: Request, ballot: Ballot) -> Screen:
     services.check_is_changeable(request, ballot)
-    return _show_new(request, ballots.add_next_round(request, ballot))
+    return show_new(request, ballots.add_next_round(request, ballot))
 
 
-def _show_new(request: Request, ballot: Ballot) -> Screen:
+def show_new(request: Request, ballot: Ballot) -> Screen:
     """Record the creation of a ballot, and show the hall's screen instead of its card."""
     created(request, BALLOT, ballot.id)
     return show_hands(request, ballot)
@@ -316,7 +233,7 @@ def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Scre
         question=answers["text"],
         is_procedural=True,
     )
-    return _show_new(request, request.store.ballots.add(amendment))
+    return show_new(request, request.store.ballots.add(amendment))
 
 
 @routes.button(PutToVote, refresh=show_hands, rests_on=grounds.list_rules)

@@ -9,6 +9,7 @@ from bot.features.home.front_page import APPLY_START_CODE
 from bot.features.home.my_tasks import staff_only
 from bot.features.home.views import menu_button
 from bot.features.inbox import forms as inbox_forms
+from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.services import write_first
 from bot.features.people import callbacks
 from bot.features.people.applications import forms, services, views
@@ -389,6 +390,13 @@ def _has_pending(request: Request) -> bool:
 def _may_apply(request: Request) -> bool:
     """Return whether to offer the form. Members and staff add an organisation in other ways."""
     return not (request.has_permission(Permission.READ) or _has_pending(request))
+
+
+@routes.part(SendToOrganisers)
+def offer_to_apply(request: Request) -> Screen:
+    if not _may_apply(request):
+        return screen()
+    return screen(buttons=[Button(Text("menu-apply"), callbacks.StartApplication())])
 
 
 routes.menu_entry(

@@ -123,7 +123,9 @@ def offer_to_add(request: Request, inbox_item_id: int) -> Screen:
     if not request.actor.is_organiser:
         return screen()
     add = Button(Text("organisation-add-typed"), callbacks.AddAfterMessage(inbox_item_id))
-    return screen(buttons=[add.as_rare()])
+    if request.store.organisations.list_participants():
+        return screen(buttons=[add.as_rare()])
+    return screen(buttons=[add.in_row(5)])  # in a new cluster it is the likeliest job
 
 
 @routes.button(

@@ -13,6 +13,7 @@ from bot.features.people.organisations import forms as organisation_forms
 from bot.features.roadmap.callbacks import ApplyTemplate, ShowActionItem
 from bot.features.roadmap.lateness import stage_on_paper
 from bot.features.roadmap.models import ActionItemStage
+from bot.features.roadmap.rules import REGISTRATION_CODE
 from bot.framework.callbacks import Callback
 from bot.framework.dates import local_day, short_day
 from bot.framework.parts import page_parts
@@ -26,7 +27,7 @@ from bot.plugins.cooperation.models import LinkState
 from bot.plugins.cooperation.repository import LinkRepository
 from bot.plugins.documents.callbacks import ShowVersion
 from bot.plugins.documents.repository import DocumentRepository
-from bot.plugins.dossier import profile
+from bot.plugins.dossier import legal_form, profile
 from bot.plugins.dossier.callbacks import EditClusterProfile
 from bot.plugins.dossier.models import GapKind
 from bot.plugins.dossier.page import columns
@@ -44,6 +45,10 @@ _SIGNER_LABELS = {
     profile.SIGNER_NAME: Text("label-dossier_signer_name"),
     profile.SIGNER_POST: Text("label-dossier_signer_post"),
 }
+_REGISTRATION_LABELS = {
+    profile.SPECIALISED_ORGANISATION: Text("label-specialised_organisation"),
+    profile.REGISTRATION_NUMBER: Text("label-registration_number"),
+}
 
 
 def list_gaps(
@@ -58,6 +63,7 @@ def list_gaps(
         GapKind.LETTERHEAD: _find_bare_letterhead(request),
         GapKind.TEXTS: _find_unanswered(answers, _TEXT_LABELS, Text("gap-texts-mend")),
         GapKind.SIGNER: _find_unanswered(answers, _SIGNER_LABELS, Text("gap-signer-mend")),
+        GapKind.REGISTRATION: _find_unnamed_organisation(request, answers),
         GapKind.CONTRACTS: _list_unstated_contracts(request),
         **_find_missing_details(request, participants),
         **_find_link_gaps(request, participants),
@@ -134,6 +140,24 @@ def _find_unanswered(
         return []
     name = joined(*(labels[key] for key in empty_keys))
     return [_item(name, button_label, EditClusterProfile(empty_keys[0]))]
+
+
+def _find_unnamed_organisation(request: Request, answers: dict[str, str]) -> list[GapItem]:
+    items = _find_unanswered(answers, _REGISTRATION_LABELS, Text("gap-registration-mend"))
+    return items if items and _may_be_registered(request, answers) else []
+
+
+def _may_be_registered(request: Request, answers: dict[str, str]) -> bool:
+    """Go by the road map's step of registration. Without one, ask once a legal form is chosen."""
+    if answers[profile.REGISTRATION_NUMBER]:
+        return True
+    milestones = request.store.action_items.list_cluster_milestones()
+    for milestone in milestones:
+        if milestone.code == REGISTRATION_CODE:
+            return not milestone.is_open
+    if answers[profile.LEGAL_FORM]:
+        return True
+    return legal_form.find_decision(request.store.decisions.list_all(), milestones) is not None
 
 
 def _find_missing_details(

@@ -64,6 +64,7 @@ _WORDINGS = {
     GapKind.LETTERHEAD: _Wording("gap-letterhead", "gap-letterhead-effect", Icon.BODY),
     GapKind.TEXTS: _Wording("gap-texts", "gap-texts-effect", Icon.FILE),
     GapKind.SIGNER: _Wording("gap-signer", "gap-signer-effect", Icon.PERSON),
+    GapKind.REGISTRATION: _Wording("gap-registration", "gap-registration-effect", Icon.BODY),
     GapKind.INN: _Wording("gap-inn", "gap-inn-effect", Icon.PEOPLE, "gap-inn-mend"),
     GapKind.ROLE: _Wording("gap-role", "gap-role-effect", Icon.PEOPLE, "gap-role-mend"),
     GapKind.FULL_NAME: _Wording(
@@ -175,6 +176,7 @@ def _list_texts(stored: ClusterProfile) -> list[Block]:
         "label-cluster_type": cluster_type,
         "label-cluster_specialisation": stored.specialisation,
         "label-specialised_organisation": stored.specialised_organisation,
+        "label-cluster_legal_form": stored.legal_form,
     }
     if not any(values.values()):
         return []

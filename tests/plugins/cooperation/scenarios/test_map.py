@@ -55,7 +55,7 @@ async def test_only_staff_get_a_map_that_marks_contracts(world: World, link, dra
 async def test_list_is_browsed_in_one_message_below_one_photo(world: World, link):
     before = len(world.messages(HEAD))
     await show_connectedness(world, HEAD)
-    await world.presses(HEAD, "Обской", ru("links-on-map"))
+    await world.presses(HEAD, "2", ru("links-on-map"))  # the first participant, after the link
     photo, figures = world.messages(HEAD)[before:]
     assert "photo" in photo
     assert FIGURE in figures["text"]

@@ -272,3 +272,25 @@ async def test_a_partner_always_hears_of_a_new_goal(cluster: World) -> None:
     await cluster.presses(LEAD, ru("record-save-and-tell"))
     await wait(cluster, minutes=11)
     assert "Продавать за рубеж" in cluster.screen(CERAMICS)
+
+
+async def test_staff_hear_once_of_a_new_project(cluster: World) -> None:
+    [news] = [each["text"] for each in cluster.messages(ORGANISER) if TITLE in each["text"]]
+    assert ru("project-new-news") in news
+    assert LEAD_NAME in news
+    assert CERAMICS_NAME in await cluster.presses(ORGANISER, ru("project-about"))
+
+
+async def test_project_says_what_partners_it_seeks_and_whom_to_write_to(cluster: World) -> None:
+    await edit_fields(cluster, LEAD, {ru("label-project_needs"): NEED})
+    card = await open_project(cluster, PACKAGING, TITLE)
+    assert f"Кого ищем: {NEED}" in card
+    assert ru("project-join-by-staff") in card
+    assert ru("inbox-write") in cluster.labels(PACKAGING)
+
+    await open_organisation(cluster, LEAD_NAME)
+    contact = "Анна, anna@example.org"
+    await edit_fields(cluster, ORGANISER, {ru("label-organisation_partner_contact"): contact})
+
+    assert f"{LEAD_NAME}: {contact}" in await open_project(cluster, PACKAGING, TITLE)
+    assert ru("inbox-write") not in cluster.labels(PACKAGING)

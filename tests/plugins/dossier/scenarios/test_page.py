@@ -226,6 +226,12 @@ CASES = {
         "gap-signer-mend",
         filling(dossier_signer_name="В. Г. Дымов"),
     ),
+    GapKind.REGISTRATION: Case(
+        by_sql("UPDATE cluster_settings SET legal_form = 'фонд', registration_number = NULL"),
+        "gap-registration-mend",
+        filling(specialised_organisation="Фонд «Медтех»", registration_number="1165499000017"),
+        ru("label-registration_number"),
+    ),
     GapKind.INN: Case(
         clearing("inn = NULL"),
         "gap-inn-mend",
@@ -250,7 +256,7 @@ CASES = {
     GapKind.LATE_MILESTONES: Case(
         by_service(lambda request: add_milestone(request, "Опрос", days=-3)),
         "gap-late-mend",
-        pressing("action-done", "action-today", "page-next", "form-send-milestone_result"),
+        pressing("action-done", "page-next", "form-send-milestone_result"),
         "Опрос",
     ),
     GapKind.LINKS: Case(

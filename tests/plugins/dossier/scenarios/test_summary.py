@@ -31,6 +31,7 @@ from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser, register_organisers, submit_applications
 from tests.support.steps.voters import add_voters
+from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
@@ -288,7 +289,24 @@ async def test_the_specialised_organisation_goes_from_ballot_to_registration(wor
 
     profile = ClusterProfile(specialised_organisation="Ассоциация «Медтех»")
     await save(replace(profile, registration_number="1165499000017"))
-    assert await read_state() == "Ассоциация «Медтех». ОГРН 1165499000017"
+    state = str(await read_state())
+    assert state.startswith("Ассоциация «Медтех». ОГРН 1165499000017. ")
+    assert "форма выбрана: Ассоциация" in state
+
+
+async def test_without_a_decision_the_summary_names_the_form_that_staff_gave(world: World):
+    await add_voters(world, 2)
+    page = await telegram_user_browser(world, ORGANISER)
+    assert ru("gap-registration") not in await page.opens("/dossier")
+
+    profile = ClusterProfile(legal_form="фонд")
+    await as_organiser(
+        world, lambda request: request.store.use(DossierRepository).save_profile(profile)
+    )
+
+    assert ru("gap-registration") in await page.opens("/dossier")
+    facts = read_pairs((await download_dossier(world)).summary, ru("summary-formalisation"))
+    assert facts[ru("label-specialised_organisation")] == ru("summary-form-named", form="фонд")
 
 
 async def test_the_website_counts_the_same_milestones(tmp_path: Path) -> None:

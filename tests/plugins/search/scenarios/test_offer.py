@@ -31,8 +31,9 @@ async def test_its_button_stands_between_the_other_two(cluster: World) -> None:
     await call_meeting(cluster)
     for text in ("буду", "+", "аренда", "когда собрание?", "Участники"):
         await cluster.says(MEMBER, text)
-        assert cluster.labels(MEMBER) == [SEND, SEARCH, ru("inbox-tasks", count=1)]
-    assert [len(row) for row in cluster.messages(MEMBER)[-1]["buttons"]] == [1, 2]
+        send, _invitation, *others = cluster.labels(MEMBER)
+        assert [send, *others] == [SEND, SEARCH, ru("inbox-tasks", count=1)]
+    assert [len(row) for row in cluster.messages(MEMBER)[-1]["buttons"]] == [1, 1, 2]
 
 
 async def test_a_text_can_be_sent_after_a_look_at_the_tasks_and_a_search(cluster: World) -> None:

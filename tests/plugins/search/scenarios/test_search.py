@@ -146,6 +146,18 @@ async def test_a_section_opens_by_its_name_or_a_synonym(
     assert (await search_in_chat(cluster, MEMBER, text)).startswith(start)
 
 
+async def test_a_section_with_a_similar_name_hides_no_results(cluster: World) -> None:
+    await send_announcement(cluster, "Опрос о кадрах пройдёт в мае")
+    browser = await telegram_user_browser(cluster, MEMBER)
+    await browser.opens("/")
+    for results in (
+        await search_in_chat(cluster, MEMBER, "опрос"),
+        await browser.searches("опрос"),
+    ):
+        assert "Опрос о кадрах" in results
+        assert "Разделы (1)" in results
+
+
 @needs_plugins("cooperation")
 async def test_the_word_cluster_is_searched_for_and_opens_no_section(cluster: World) -> None:
     browser = await telegram_user_browser(cluster, MEMBER)

@@ -144,7 +144,7 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
 
     for person, count in before.items():
         [result] = cluster.messages(person)[count:]
-        assert "Решение принято" in result["text"]
+        assert "Рекомендация принята" in result["text"]
         assert ru("ballot-minutes") in cluster.labels(person)
     assert await register(cluster) == [QUESTION]
     await cluster.presses_under(GLEB, QUESTION, ru("ballot-choice-against"))
@@ -175,7 +175,10 @@ async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(c
     await reach_deadline(cluster, vote)
 
     [_notice, result] = cluster.messages(GLEB)[before:]
-    assert (result["text"].count("Решение принято"), result["text"].count("не принято")) == (3, 1)
+    assert (result["text"].count("Рекомендация принята"), result["text"].count("не принята")) == (
+        3,
+        1,
+    )
     assert await cluster.rows("SELECT meeting_id, issued_by FROM minutes") == [(vote.id, None)]
     assert len(await register(cluster)) == 3
 
@@ -258,7 +261,7 @@ async def test_tabs_list_polls_too_and_show_outcomes(cluster: World):
 
     assert ru("ballots-none") in await cluster.says(ANNA, "/ballots")
     shown = await cluster.presses(ANNA, ru("ballots-tab-closed"))
-    assert "Где провести форум?\nРешение принято · Омск" in shown
+    assert "Где провести форум?\nРекомендация принята · Омск" in shown
     assert f"Когда обедаем?\n{ru('poll-state-closed')}" in shown
 
 
@@ -312,7 +315,7 @@ async def test_working_group_votes_among_its_own_members(cluster: World):
     await vote_in_notice(cluster, ru("ballot-choice-for"), ru("ballot-choice-for"))
     await reach_deadline(cluster, vote)
 
-    assert "Решение принято" in cluster.screen(ANNA)
+    assert "Рекомендация принята" in cluster.screen(ANNA)
     assert not texts(cluster, VERA, QUESTION)
     assert QUESTION in await open_vote_card(cluster, vote, VERA)
 
@@ -403,7 +406,7 @@ async def test_phoned_votes_neither_close_a_ballot_nor_make_it_final(cluster: Wo
     assert (await latest_vote(cluster)).closed_at is None
 
     await reach_deadline(cluster, vote)
-    assert "когда подпишут протокол" in cluster.screen(ANNA)
+    assert "ждёт подписи" in cluster.screen(ANNA)
     await wait(cluster, days=60)
 
     assert await register(cluster) == []
@@ -444,7 +447,7 @@ async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster:
     card = await cluster.presses(ORGANISER, ru("absentee-close"), ru("absentee-close-yes"))
     await reach_deadline(cluster, vote)
 
-    assert "Решение принято" in card
+    assert "Рекомендация принята" in card
     assert len(texts(cluster, ANNA, RESULT)) == 2, "the card and the result"
     assert await register(cluster) == [QUESTION]
 
@@ -494,7 +497,7 @@ async def test_result_that_waits_for_the_morning_is_dropped_with_its_ballot(clus
     await cluster.presses(ORGANISER, ru("ballot-cancel-yes"))
     await wait(cluster, days=4, hours=12)
 
-    assert not texts(cluster, ANNA, "когда подпишут протокол")
+    assert not texts(cluster, ANNA, "ждёт подписи")
 
 
 # Corrections
@@ -713,7 +716,7 @@ async def test_typed_against_all_becomes_the_built_in_choice_and_elects_nobody(c
     )
     await reach_deadline(cluster, await latest_vote(cluster))
 
-    assert "Решение не принято" in cluster.screen(ANNA)
+    assert "Рекомендация не принята" in cluster.screen(ANNA)
     assert await register(cluster) == []
 
 

@@ -58,7 +58,7 @@ async def test_notice_and_result_say_once_that_it_is_a_recommendation(
     page = await telegram_user_browser(cluster, BORIS)
     vote = await send_vote(cluster, text)
 
-    async def count_in_each_place() -> list[int]:
+    async def count_in_each_place(words: str) -> list[int]:
         await wait(cluster, minutes=11)
         shown = [
             cluster.unfolded(ANNA),
@@ -66,15 +66,17 @@ async def test_notice_and_result_say_once_that_it_is_a_recommendation(
             list_posts(cluster, group)[-1],
             await page.opens(f"/absentee-votes/{vote.id}"),
         ]
-        return [each.count(ADVISORY) for each in shown]
+        return [each.count(words) for each in shown]
 
-    assert await count_in_each_place() == [1, 1, 1, 1]
+    assert await count_in_each_place(ADVISORY) == [1, 1, 1, 1]
     for ballot in vote.ballots:
         for voter in (ANNA, BORIS):
             await press(cluster, voter, ShowBallot(ballot.id))
             await cluster.presses_keys(voter, "ballot-choice-for")
     await reach_deadline(cluster, vote)
-    assert await count_in_each_place() == [1, 1, 1, 1]
+    verdicts = await count_in_each_place(ru("ballot-verdict-advisory-adopted"))
+    assert verdicts == [len(vote.ballots)] * 4
+    assert await count_in_each_place(ADVISORY) == [0, 0, 0, 0]
     assert ru("minutes-went-with-result") in await open_minutes(cluster, vote)
 
 
@@ -94,7 +96,7 @@ async def test_chat_says_which_way_a_motion_went(cluster: World) -> None:
     await cluster.says(ANNA, "/language")
     await cluster.presses(ANNA, en("language-en"))
     await reach_deadline(cluster, vote)
-    assert cluster.screen(ANNA).startswith(en("ballot-verdict-adopted"))
+    assert cluster.screen(ANNA).startswith(en("ballot-verdict-advisory-adopted"))
 
 
 async def test_option_of_her_own_is_listed_with_the_legal_forms(cluster: World) -> None:

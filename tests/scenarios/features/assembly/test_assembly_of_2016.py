@@ -54,5 +54,5 @@ async def test_equal_votes_in_the_hall_adopt_nothing(cluster: World) -> None:
     await check_in_attendees(cluster)
     await open_meeting(cluster, users.ORGANISER, ru("item-run"), title=SHORT_TITLE)
     result = await vote_on_item(cluster, TIED_BALLOT)
-    assert "Решение не принято" in result
+    assert "Рекомендация не принята" in result
     check_numbers(result, TIED_BALLOT)

@@ -119,7 +119,7 @@ async def test_any_other_vote_counts_as_entered_and_awaits_a_signature(cluster, 
     receipt = await vote(cluster, await NOT_OWN[case](cluster), ballot, ru("ballot-choice-for"))
     assert "учитывается с пометкой" in receipt
     assert (await close_with_second_vote(cluster, ballot)).awaits_signature
-    assert "когда подпишут протокол" in await open_card(cluster, THIRD, ballot)
+    assert "ждёт подписи" in await open_card(cluster, THIRD, ballot)
     details = await open_details(cluster, THIRD, ballot)
     assert ("истёкшей" if case == "expired power" else "добавленным после начала") in details
     assert (f"{NAME}\nЗа" in details) == (procedure is Procedure.OPEN)

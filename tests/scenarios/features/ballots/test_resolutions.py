@@ -263,7 +263,7 @@ async def test_second_round_says_so_and_keeps_the_words(cluster: World):
         await assembly.cast_vote(cluster, second, voter, "B")
     await reach_deadline(cluster, await latest_vote(cluster))
     assert why in cluster.screen(BORIS)
-    assert f"Решение принято: Фонд\n{OWN_WORDS}" in cluster.screen(BORIS)
+    assert f"Рекомендация принята: Фонд\n{OWN_WORDS}" in cluster.screen(BORIS)
 
 
 async def test_any_choice_can_have_a_resolution_with_a_place(cluster: World):
@@ -279,7 +279,7 @@ async def test_any_choice_can_have_a_resolution_with_a_place(cluster: World):
     for voter in VOTERS:
         await assembly.cast_vote(cluster, vote.ballots[0], voter, "B")
     await reach_deadline(cluster, vote)
-    assert "Решение принято: Томск\nПровести форум в городе Томск." in cluster.screen(ANNA)
+    assert "Рекомендация принята: Томск\nПровести форум в городе Томск." in cluster.screen(ANNA)
 
 
 @pytest.mark.parametrize(

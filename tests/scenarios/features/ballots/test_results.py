@@ -62,11 +62,11 @@ async def hold(world: World, choices: str, **fields: object) -> Ballot:
 @pytest.mark.parametrize(
     ("fields", "choices", "expected"),
     [
-        ({}, "for for for against", ["Решение принято", "■■■■■■□□ За — 3", "нужно было 3"]),
+        ({}, "for for for against", ["Рекомендация принята", "■■■■■■□□ За — 3", "нужно было 3"]),
         ({}, "for against", ["нет кворума", "не хватило 1 организации", "Проголосовали 2 из 5"]),
         (CHOICE, "B B B A", ["план: Борис.", "Борис — 3\n■■□□□□□□ Анна — 1"]),
         (CHOICE, "A A B B abstain", ["Во второй тур выходят Анна и Борис", "Воздержались — 1"]),
-        (CHOICE, "against_all against_all A", ["Решение не принято", "Против всех — 2"]),
+        (CHOICE, "against_all against_all A", ["Рекомендация не принята", "Против всех — 2"]),
         ({**CHOICE, "options": PEOPLE[:1]}, "for for against", ["план: Анна.", "Против — 1"]),
         (
             ELECTION,
@@ -74,7 +74,7 @@ async def hold(world: World, choices: str, **fields: object) -> Ballot:
             ["план: Анна.", "Поровну набрали Борис и Вера", "одно место не занято"],
         ),
         (RANKING, "CA CB AC", ["план: Вера.", "■■■■■■■■ Вера — 1-е", "□□□□□□□□ Борис — 3-е"]),
-        ({**RANKING, "seats": 0}, "C C C", ["Порядок определён", "Анна — 2-е", "Борис — 2-е"]),
+        ({**RANKING, "seats": 0}, "C C C", ["Порядок рекомендован", "Анна — 2-е", "Борис — 2-е"]),
     ],
 )
 async def test_a_result_is_the_verdict_bars_and_numbers(cluster, fields, choices, expected):
@@ -180,7 +180,7 @@ async def test_a_hall_ballot_leads_those_who_run_it_on_until_it_is_final(cluster
     await check(ru("ballot-on-paper"), ru("ballot-hold"))
     totals = PaperCount(5, 1, {"for": 4})
     await as_organiser(cluster, lambda request: votes.enter_paper_count(request, ballot, totals))
-    await check("когда подпишут протокол", ru("ballot-correct-count"))
+    await check("ждёт подписи", ru("ballot-correct-count"))
     await assembly.finalise(cluster, ballot)
     await check("1 бюллетень недействителен", None)
 

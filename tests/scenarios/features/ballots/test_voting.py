@@ -351,8 +351,8 @@ async def test_an_entry_is_corrected_after_the_count_until_the_result_is_final(c
     )
     assert "— За" in cluster.screen(FIRST)
     result = await open_card(cluster, FIRST, ballot)
-    assert "Решение принято" in result
-    assert ru("result-unsigned") in result
+    assert "Рекомендация принята" in result
+    assert "ждёт подписи" in result
 
     await assembly.finalise(cluster, ballot)
     await press(cluster, ORGANISER, CastVote(ballot.id, 1, 0, "against"))

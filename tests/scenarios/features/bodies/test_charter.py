@@ -42,7 +42,7 @@ async def test_own_votes_make_nothing_final_until_the_minutes_are_signed(cluster
 
     assert (await assembly.load_ballot(cluster, ballot.id)).awaits_signature
     assert await cluster.app.database.read(lambda store: store.minutes.find_latest(vote.id)) is None
-    assert "когда подпишут протокол" in cluster.screen(VOTERS[0])
+    assert "ждёт подписи" in cluster.screen(VOTERS[0])
     assert "оформить протокол" in (await press(cluster, ORGANISER, ShowTasks())).lower()
 
     await issue_minutes(cluster, vote)

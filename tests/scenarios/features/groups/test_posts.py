@@ -174,7 +174,7 @@ async def test_a_vote_is_cast_in_private_and_its_result_is_a_post(
     await wait(cluster)
     card, result = list_posts(cluster, group)
     assert "Голосование завершено" in card
-    assert re.search(r"(?i)принято.*\nза\W+2", result), result
+    assert re.search(r"(?i)рекомендация принята\nза\W+2", result), result
 
 
 async def test_results_of_a_hall_are_posted_once_they_are_signed(

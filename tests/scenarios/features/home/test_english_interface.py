@@ -146,7 +146,7 @@ async def test_milestone_from_planning_to_completion(detector: RussianTextDetect
     await world.presses(ANNA, "Catalogue", en("report-new"))
     await world.says(ANNA, "Printed", "yesterday")
     await world.presses(ANNA, en("form-send-report"))
-    await world.presses(ORGANISER, en("action-done"), en("form-skip"), en("action-today"))
+    await world.presses(ORGANISER, en("action-done"), en("form-skip"))
     await world.presses(ORGANISER, en("form-send-milestone_result"))
     world.clock.tick(days=1)
     await world.settle()

@@ -119,7 +119,7 @@ async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: Wor
     assert [text.splitlines()[0] for text in others] == [
         "Опрос закрыт",
         "Протокол № 1 подписан",
-        ru("ballot-verdict-adopted"),
+        ru("ballot-verdict-advisory-adopted"),
     ]
     assert director.note_count == 0
     assert 0 < secretary.note_count <= 12

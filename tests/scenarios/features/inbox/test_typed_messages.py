@@ -10,6 +10,7 @@ from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.inbox import SEND, let_staff_hear, reply_to_newest
 from tests.support.steps.meetings import call_meeting
+from tests.support.steps.people import register_organisers
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.users import ORGANISER
@@ -33,7 +34,7 @@ async def test_every_text_gets_the_same_offer(cluster: World, procedure: str) ->
     messages = ("I cannot come on the 13th", "буду", "+", "Мы за!", "да", "нет", "отправьте")
     for text in (*messages, "Ассоциация", "аренда", "привет", "когда собрание?", "Участники"):
         offer = await cluster.says(MEMBER, text)
-        assert offer == f"{ru('inbox-offer')}\n\n{ru('inbox-offer-tasks')}"
+        assert offer.startswith(f"{ru('inbox-offer')}\n\n{ru('inbox-words-change-nothing')}")
         first, *_of_plugins, last = cluster.labels(MEMBER)
         assert [first, last] == [SEND, ru("inbox-tasks", count=2)]
     assert await cluster.rows("SELECT 1 FROM votes") == []
@@ -82,3 +83,11 @@ async def test_the_receipt_of_a_reply_has_the_answers_of_its_notice(cluster: Wor
     assert ru("rsvp-coming") in cluster.labels(MEMBER)
     await cluster.presses(MEMBER, ru("rsvp-coming"))
     assert await cluster.rows("SELECT rsvp FROM seats WHERE rsvp IS NOT NULL") == [("coming",)]
+
+
+async def test_a_new_cluster_has_add_participants_in_view(world: World) -> None:
+    await register_organisers(world)
+    await world.says(ORGANISER, "/participants")
+    assert ru("organisation-new") in world.labels(ORGANISER)
+    await world.says(ORGANISER, "ООО Ромашка, Анна Орлова")
+    assert ru("organisation-add-typed") in world.labels(ORGANISER)

@@ -561,42 +561,6 @@ async def test_move_shows_the_answer_for_one_of_two_organisations(cluster: World
     assert ru("rsvp-question") in notice
 
 
-async def test_typed_apology_leads_to_the_answer_that_still_stands(cluster: World) -> None:
-    await call_meeting(cluster)
-    await cluster.presses(FIRST, ru("rsvp-coming"))
-    offer = await cluster.says(FIRST, "Извините, не смогу")
-    assert ru("typed-keeps-rsvp", title=TITLE, day="16 марта", answer=ru("rsvp-coming")) in offer
-    assert cluster.labels(FIRST)[:2] == [ru("typed-change-rsvp"), ru("inbox-send")]
-    assert "primary" not in str(cluster.messages(FIRST)[-1]["buttons"])
-
-    await cluster.presses_keys(FIRST, "typed-change-rsvp", "rsvp-not_coming")
-    assert await cluster.rows("SELECT rsvp FROM seats") == [("not_coming",)]
-
-
-async def test_typed_apology_is_filed_only_for_its_own_meeting(cluster: World) -> None:
-    await call_meeting(cluster)
-    await cluster.presses(FIRST, ru("rsvp-coming"))
-    await call_meeting(cluster, title="Совет", when="17.03.2026 10:00")
-    await cluster.says(FIRST, "Извините, не смогу")
-    days = [ru("typed-answer-for-day", day=day) for day in ("16 марта", "17 марта")]
-    assert cluster.labels(FIRST)[:2] == days
-    await cluster.presses(FIRST, days[0])
-    await wait(cluster, minutes=10)
-    notice = "\n".join([cluster.screen(ORGANISER), *cluster.labels(ORGANISER)])
-    assert "Извините, не смогу" in notice
-    assert TITLE in notice
-    assert "Совет" not in notice
-
-
-async def test_changing_an_answer_does_not_lose_the_typed_words(cluster: World) -> None:
-    await call_meeting(cluster)
-    await cluster.presses(FIRST, ru("rsvp-coming"))
-    await cluster.says(FIRST, "Не смогу, вместо меня придёт мой зам Лосева")
-    assert ru("typed-sent-change-rsvp") in await cluster.presses_keys(FIRST, "typed-change-rsvp")
-    await wait(cluster, hours=1)
-    assert sum("мой зам Лосева" in each["text"] for each in cluster.messages(ORGANISER)) == 1
-
-
 async def test_organisers_typed_text_leads_to_calling_or_changing_a_meeting(cluster: World) -> None:
     await cluster.says(ORGANISER, "Собираемся в четверг")
     assert ru("shortcut-meeting") in cluster.labels(ORGANISER)

@@ -73,4 +73,4 @@ async def test_a_cancelled_result_is_not_called_adopted(
     shown = await member.send(callbacks.ShowBallot(ballot.id))
 
     assert ru("result-cancelled") in shown
-    assert ru("ballot-verdict-adopted") not in shown
+    assert ru("ballot-verdict-advisory-adopted") not in shown

@@ -298,9 +298,7 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
         ("2026-05-05", 2)
     ]
-    await page.presses(
-        ru("action-done"), ru("action-today"), ru("page-next"), ru("form-send-milestone_result")
-    )
+    await page.presses(ru("action-done"), ru("page-next"), ru("form-send-milestone_result"))
     assert "Выполнено 1 из 1" in await page.opens("/roadmap")
     assert "Выполнено 15 января" in await page.submits(
         page.button(ru("record-save")), date="2026-01-15"

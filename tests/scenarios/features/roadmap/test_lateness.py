@@ -138,7 +138,7 @@ async def test_reached_milestone_is_told_with_its_result_and_the_next_one(late: 
     await add_item(late, "Выставка", OWNER_NAME, "20.05.2026", PHASE)
     await add_item(late, "Сайт", OWNER_NAME, "20.04.2026", PHASE)
     await late.presses(ORGANISER, ru("action-done"))
-    await late.says(ORGANISER, "Открыт cluster.example", "сегодня")
+    await late.says(ORGANISER, "Открыт cluster.example")
     await late.presses(ORGANISER, ru("form-send-milestone_result"))
 
     [[news]] = await list_messages_of_days(late, 2, OTHER)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from bot.features.roadmap.callbacks import ShowMilestonesInProgress
@@ -22,6 +24,7 @@ from tests.support.world import World
 
 EXPECTED = "Издано 500 штук"
 CONFIRM = ru("form-send-milestone_result")
+OTHER_DAY = ru("action-other-day")
 RESULTS = "SELECT state, achieved_result FROM action_items"
 
 
@@ -39,7 +42,7 @@ async def test_expected_result_is_announced_only_if_she_chooses_it(
     await press(planned, ORGANISER, ShowMilestonesInProgress())
     await planned.presses(ORGANISER, "Каталог", ru("action-done"))
     assert EXPECTED in planned.unfolded(ORGANISER)
-    card = await planned.presses(ORGANISER, ru(key), ru("action-today"), CONFIRM)
+    card = await planned.presses(ORGANISER, ru(key), CONFIRM)
     assert ru("action-marked", day="2 марта 2026") in card
     await wait(planned, minutes=10)
 
@@ -60,9 +63,8 @@ async def test_page_does_not_fill_in_the_expected_result(planned: World) -> None
     page = await telegram_user_browser(planned, ORGANISER)
     await page.opens("/action-items/1")
     assert EXPECTED in await page.presses(ru("action-done"))
-    await page.presses(ru("page-next"))
-    assert list(page.errors) == ["action_done_on"]
-    await page.presses(ru("action-yesterday"), ru("page-next"), CONFIRM)
+    assert "2 марта" in await page.presses(ru("page-next"))
+    await page.presses(CONFIRM)
     assert await planned.rows(RESULTS) == [("done", None)]
 
 
@@ -70,9 +72,9 @@ async def test_second_organiser_is_told_that_her_result_came_too_late(planned: W
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await open_item(planned, organiser, "Каталог")
         await planned.presses(organiser, ru("action-done"))
-    await planned.says(ORGANISER, "Издан", "сегодня")
+    await planned.says(ORGANISER, "Издан")
     await planned.presses(ORGANISER, CONFIRM)
-    await planned.says(SECOND_ORGANISER, "Напечатан", "сегодня")
+    await planned.says(SECOND_ORGANISER, "Напечатан")
     await planned.presses(SECOND_ORGANISER, CONFIRM)
     assert ru("action-is-done") in planned.alert(SECOND_ORGANISER)
     assert await planned.rows(RESULTS) == [("done", "Издан")]
@@ -87,9 +89,13 @@ async def test_each_reader_gets_the_buttons_that_they_can_use(planned: World) ->
     assert ru("report-is-public") in planned.unfolded(OWNER)
 
 
-async def test_the_day_is_asked_and_never_read_out_of_the_result(planned: World) -> None:
+async def test_today_is_proposed_and_the_day_is_never_read_out_of_the_result(
+    planned: World,
+) -> None:
     await planned.presses(ORGANISER, ru("action-done"))
-    question = await planned.says(ORGANISER, "Издан 20 февраля")
+    review = await planned.says(ORGANISER, "Издан 20 февраля")
+    assert re.search("Выполнено:.* 2 марта", review)
+    question = await planned.presses(ORGANISER, OTHER_DAY)
     assert "Каталог\nИздан 20 февраля" in question
     assert "ещё не наступил" in await planned.says(ORGANISER, "03.03.2026")
 
@@ -104,7 +110,7 @@ async def test_the_day_is_asked_and_never_read_out_of_the_result(planned: World)
 @pytest.mark.parametrize("translate", [ru, en])
 async def test_the_example_of_a_day_is_understood(planned: World, translate) -> None:
     example = translate("question-action_done_on").rstrip(".").rpartition(", ")[2]
-    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"), OTHER_DAY)
     await planned.says(ORGANISER, example)
     await planned.presses(ORGANISER, CONFIRM)
     assert await planned.rows("SELECT done_on FROM action_items") == [("2025-12-15",)]
@@ -117,16 +123,15 @@ async def test_the_day_in_the_owners_report_is_offered_to_staff(planned: World) 
     await planned.presses(OWNER, ru("form-send-report"))
 
     await open_item(planned, ORGANISER, "Каталог")
-    as_reported = ru("action-as-reported", day="26 февраля")
-    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"), as_reported, CONFIRM)
+    await planned.presses(ORGANISER, ru("action-done"), ru("form-skip"), CONFIRM)
 
     assert await planned.rows("SELECT done_on FROM action_items") == [("2026-02-26",)]
 
 
 async def test_a_corrected_result_goes_to_everybody_if_she_says_so(planned: World) -> None:
     await planned.presses(ORGANISER, ru("action-done"))
-    await planned.says(ORGANISER, "Издано 50 штук", "вчера")
-    await planned.presses(ORGANISER, CONFIRM)
+    await planned.says(ORGANISER, "Издано 50 штук")
+    await planned.presses(ORGANISER, OTHER_DAY, ru("action-yesterday"), CONFIRM)
     await wait(planned, minutes=10)
     await planned.presses(ORGANISER, ru("record-edit"), ru("label-action_achieved_result"))
     await planned.says(ORGANISER, EXPECTED)
@@ -137,3 +142,17 @@ async def test_a_corrected_result_goes_to_everybody_if_she_says_so(planned: Worl
 
     assert f"{ru('news-milestone-done', count=1)} (исправлено)" in planned.screen(OTHER)
     assert EXPECTED in planned.screen(OTHER)
+
+
+async def test_her_message_becomes_the_result_of_the_milestone_she_chooses(planned: World) -> None:
+    await planned.says(ORGANISER, "/menu")
+    await planned.says(ORGANISER, "Напечатали 300 каталогов")
+    await planned.presses(ORGANISER, ru("shortcut-milestone"), "Каталог", CONFIRM)
+    assert await planned.rows(RESULTS) == [("done", "Напечатали 300 каталогов")]
+
+
+async def test_the_day_is_asked_if_her_message_names_one(planned: World) -> None:
+    await planned.says(ORGANISER, "/menu")
+    await planned.says(ORGANISER, "Вчера напечатали каталоги")
+    await planned.presses(ORGANISER, ru("shortcut-milestone"), "Каталог")
+    assert ru("action-yesterday") in planned.labels(ORGANISER)

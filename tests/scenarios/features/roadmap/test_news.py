@@ -204,7 +204,7 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
     )
     await add_item(cluster, "Справка", EVERYBODY, "20.01.2026")
     await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", ru("phase-initiation"))
-    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"))
+    await cluster.presses(ORGANISER, ru("action-done"), ru("form-skip"), ru("action-other-day"))
     await cluster.says(ORGANISER, "15 января")
     assert "Выполнено 15 января" in await cluster.presses(
         ORGANISER, ru("form-send-milestone_result")
@@ -324,7 +324,7 @@ async def test_milestone_added_after_the_event_is_told_or_says_that_it_is_not(
     cluster: World, day: str, is_news: bool
 ) -> None:
     await add_item(cluster, "Меморандум", NOBODY, day, PHASE)
-    await cluster.presses_keys(ORGANISER, "action-done", "form-skip")
+    await cluster.presses_keys(ORGANISER, "action-done", "form-skip", "action-other-day")
     review = await cluster.says(ORGANISER, day)
     await cluster.presses(ORGANISER, ru("form-send-milestone_result"))
     await wait(cluster, minutes=10)

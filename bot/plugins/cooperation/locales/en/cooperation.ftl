@@ -70,6 +70,7 @@ link-exists = This link has already been added.
 link-not-yours = Only its sides and the organisers have access to this link.
 
 link-title = { $supplier } → { $customer }: { $subject }
+link-arrow = { $supplier } → { $customer }
 link-sides = { $supplier } supplies { $customer }
 link-question = Is this right?
 link-already-counts = The link already counts
@@ -132,6 +133,36 @@ links-open-card = Organisation’s profile
 table-links = Links (confidential)
 links-export-share = Supplier’s output used in the cluster, %
 
+## A pasted table of links
+
+links-paste = Paste a table of links
+form-name-link_table = table of links
+form-send-link_table = Add and notify
+label-link_table = Table
+question-link_table = <b>Who supplies what to whom?</b>
+
+    Paste a table from Word or Excel, or write one link on each line: supplier — customer — what is supplied. Write the names as in the list of participants; “LLC” and quotation marks can be left out.
+
+    For example: Alpha — Beta — sterile packaging.
+links-too-many = You can paste at most { $limit } rows at a time. Divide the table into parts.
+links-pasted-review = Add { $count } { $count ->
+        [one] link
+       *[other] links
+    }?
+links-pasted-none-new = This table has no new links
+links-pasted-known = <b>Already stated, and not added again:</b>
+    { $titles }
+links-pasted-left-out = <b>Left out:</b>
+    { $lines }
+    To add these too, correct the table. A row needs the exact names of two different participants and a short subject: supplier — customer — what is supplied.
+links-pasted-audience = To the sides, one message for each link:
+links-pasted-effect = { $audience }
+    All participants will see the links, so leave out prices and volumes.
+links-pasted = { $count ->
+        [one] { $count } link added.
+       *[other] { $count } links added.
+    }
+
 ## Connectedness
 
 connectedness-title = Cluster map
@@ -159,6 +190,7 @@ connectedness-shares-value = { $benchmark }% or more: { $reached }; less: { $bel
 connectedness-basis = Pairs, the group and density count active links between participants with a vote.
 connectedness-unlinked = Without active links · { $count }
 connectedness-linked = Participants with links · { $count }
+connectedness-supplies = Who supplies what
 connectedness-unconfirmed = Not confirmed
 connectedness-given = { $count ->
         [one] { $count } link with customers
@@ -224,6 +256,7 @@ form-name-project = new project
 form-send-project = Create project
 project-review = Create the project?
 project-review-audience = To its participants:
+project-review-staff = The organisers will hear of the project too.
 label-project_title = Title
 question-project_title = <b>What is the project called?</b>
 
@@ -268,7 +301,7 @@ question-project_result = <b>Expected result</b>
 
     For example: 2,000 devices a year.
 label-project_needs = Needs
-question-project_needs = <b>What does the project need?</b>
+question-project_needs = <b>What partners does the project seek, and what does it need?</b>
 
     For example: a clinical trial site. Put each need on its own line.
 label-project_priority = Priority
@@ -281,6 +314,13 @@ project-not-yours = Only the project’s lead and the organisers can change it.
 
 project-notice = Your organisation takes part in the project “{ $title }”
 project-notice-news = Your organisation is in a joint project
+project-new-news = A new joint project
+project-partners = For partners
+project-seeks = Partners sought
+project-seeks-unstated = Not stated yet
+project-join = How to join
+project-join-by-lead = Write to the lead, { $name }: { $contact }
+project-join-by-staff = Write to the organisers: the lead has given no contact for partners.
 project-about = Participants and plan
 project-notice-body = No answer is needed. If this is a mistake, a participant can open the project and leave it.
 project-recalled = Your organisation is no longer listed in this project. You will find all projects under “Cooperation”.
@@ -314,6 +354,8 @@ front-projects-text = Join one of the cluster’s projects, or propose your own.
 
 email-customer = Customer
 email-supplier = Supplier
+email-project-new = A new joint project has been proposed in the cluster.
+email-title-project-new = New joint project: { $title }
 email-title-project-left = Change of a project’s participants: { $title }
 email-link = { $state ->
         [confirmed] A link between your organisation and another participant has been confirmed.

@@ -71,6 +71,7 @@ link-exists = Такая связь уже указана.
 link-not-yours = Эта связь доступна только её сторонам и организаторам.
 
 link-title = { $supplier } → { $customer }: { $subject }
+link-arrow = { $supplier } → { $customer }
 link-sides = Поставляет { $supplier }, получает { $customer }
 link-question = Эти сведения верны?
 link-already-counts = Связь уже учитывается
@@ -133,6 +134,38 @@ links-open-card = Карточка организации
 table-links = Связи (конфиденциально)
 links-export-share = Доля всей продукции поставщика в кластере, %
 
+## A pasted table of links
+
+links-paste = Вставить таблицу связей
+form-name-link_table = таблица связей
+form-send-link_table = Добавить и сообщить
+label-link_table = Таблица
+question-link_table = <b>Кто кому что поставляет?</b>
+
+    Вставьте таблицу из Word или Excel или напишите по одной связи в строке: поставщик — получатель — предмет. Названия нужны как в списке участников, можно без «ООО» и кавычек.
+
+    Например: Альфа — Бета — стерильная упаковка.
+links-too-many = За один раз можно вставить не больше { $limit } строк. Разделите таблицу на части.
+links-pasted-review = Добавить { $count } { $count ->
+        [one] связь
+        [few] связи
+       *[many] связей
+    }?
+links-pasted-none-new = В этой таблице нет новых связей
+links-pasted-known = <b>Уже указаны и повторно не добавятся:</b>
+    { $titles }
+links-pasted-left-out = <b>Не вошло:</b>
+    { $lines }
+    Чтобы добавить и это, исправьте таблицу. В строке нужны точные названия двух разных участников и короткий предмет: поставщик — получатель — предмет.
+links-pasted-audience = Сторонам, по сообщению о каждой связи:
+links-pasted-effect = { $audience }
+    Связи увидят все участники, поэтому цен и объёмов в них быть не должно.
+links-pasted = { $count ->
+        [one] Добавлена { $count } связь.
+        [few] Добавлены { $count } связи.
+       *[other] Добавлено { $count } связей.
+    }
+
 ## Connectedness
 
 connectedness-title = Карта кластера
@@ -160,6 +193,7 @@ connectedness-shares-value = от { $benchmark } % — у { $reached }, ниже
 connectedness-basis = Пары, группа и плотность посчитаны по действующим связям участников с правом голоса.
 connectedness-unlinked = Без действующих связей · { $count }
 connectedness-linked = Участники со связями · { $count }
+connectedness-supplies = Кто что поставляет
 connectedness-unconfirmed = Не подтверждены
 connectedness-given = { $count ->
         [one] { $count } связь с получателями
@@ -229,6 +263,7 @@ form-name-project = новый проект
 form-send-project = Создать проект
 project-review = Создать проект?
 project-review-audience = Участникам проекта:
+project-review-staff = Организаторы тоже узнают о проекте.
 label-project_title = Название
 question-project_title = <b>Как называется проект?</b>
 
@@ -273,7 +308,7 @@ question-project_result = <b>Ожидаемый результат</b>
 
     Например: серия 2000 изделий в год.
 label-project_needs = Потребности
-question-project_needs = <b>Чего не хватает проекту?</b>
+question-project_needs = <b>Каких партнёров ищет проект, чего ему не хватает?</b>
 
     Например: площадка клинических испытаний. Если потребностей несколько, пишите каждую с новой строки.
 label-project_priority = Приоритет
@@ -286,6 +321,13 @@ project-not-yours = Проект изменяют его ведущая орга
 
 project-notice = Ваша организация — участник проекта «{ $title }»
 project-notice-news = Ваша организация — участник проекта
+project-new-news = Новый совместный проект
+project-partners = Партнёрам
+project-seeks = Кого ищем
+project-seeks-unstated = Пока не указано
+project-join = Как присоединиться
+project-join-by-lead = Напишите ведущей организации, { $name }: { $contact }
+project-join-by-staff = Напишите организаторам: у ведущей организации не указан контакт для партнёров.
 project-about = Участники и план
 project-notice-body = Отвечать не нужно. Если это ошибка, участник может открыть проект и выйти из него.
 project-recalled = Ваша организация больше не значится участником этого проекта. Все проекты есть в разделе «Кооперация».
@@ -320,6 +362,8 @@ front-projects-text = Сможете войти в проект кластера
 
 email-customer = Получает
 email-supplier = Поставляет
+email-project-new = Сообщаем, что в кластере предложен новый совместный проект.
+email-title-project-new = Новый совместный проект: { $title }
 email-title-project-left = Изменение состава проекта: { $title }
 email-link = { $state ->
         [confirmed] Сообщаем, что связь вашей организации с другим участником кластера подтверждена.

@@ -119,12 +119,15 @@ review-of-version = Version { $edition } is in review
 review-of-version-over = The review of version { $edition } is closed
 review-until = Open for comments { $until }.
 review-stays-open = Late comments are taken too, until you close the review
-review-new = Send for review
+review-new = Send round for comments
 review-show = See the comments
 review-comments = Comments
 review-all-comments = All comments
 form-name-review = a review of a document
 form-send-review = Send
+form-name-document_review = a review of a document
+form-send-document_review = Send
+review-adds-version = The file becomes a new version of “{ $title }”.
 question-review_due = <b>What is the last day for comments?</b>
 
     Type a date or, for example, “in 2 weeks”.

@@ -126,6 +126,9 @@ review-comments = Замечания
 review-all-comments = Все замечания
 form-name-review = обсуждение документа
 form-send-review = Разослать
+form-name-document_review = обсуждение документа
+form-send-document_review = Разослать
+review-adds-version = Файл станет новой редакцией документа «{ $title }».
 question-review_due = <b>По какой день ждать замечаний?</b>
 
     Напишите дату или, например, «через 2 недели».

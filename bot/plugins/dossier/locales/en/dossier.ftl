@@ -48,6 +48,10 @@ question-registration_number = <b>The specialised organisation’s registration 
 
     In Russia, its OGRN. Leave it empty until it is registered.
 label-registration_number = Registration no.
+question-cluster_legal_form = <b>The organisation’s legal form</b>
+
+    For example: association. If the general assembly has chosen one here, the dossier cites its decision instead.
+label-cluster_legal_form = Legal form
 
 
 ## The Word file

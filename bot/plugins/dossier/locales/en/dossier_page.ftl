@@ -55,6 +55,10 @@ gap-signer = The signature is incomplete
 gap-signer-effect = The dossier will end with blank lines.
 gap-signer-mend = Name the signer
 
+gap-registration = The organisation’s details are missing
+gap-registration-effect = If it is registered, the summary should give its name and number.
+gap-registration-mend = Enter the details
+
 gap-inn = { $count } { $count ->
         [one] participant has
        *[other] participants have

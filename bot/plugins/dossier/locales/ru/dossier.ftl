@@ -49,6 +49,10 @@ question-registration_number = <b>ОГРН специализированной 
 
     Если она уже зарегистрирована.
 label-registration_number = ОГРН организации
+question-cluster_legal_form = <b>Организационно-правовая форма</b>
+
+    Например: ассоциация. Если общее собрание выбрало форму здесь, досье сошлётся на его решение.
+label-cluster_legal_form = Правовая форма
 
 
 ## The Word file

@@ -58,6 +58,10 @@ gap-signer = Не заполнена подпись
 gap-signer-effect = В конце досье останутся пустые строки.
 gap-signer-mend = Указать, кто подпишет
 
+gap-registration = Нет реквизитов организации
+gap-registration-effect = Если она зарегистрирована, в краткой справке нужны её название и номер.
+gap-registration-mend = Указать реквизиты
+
 gap-inn = У { $count ->
         [1] одного участника
         [one] { $count } участника

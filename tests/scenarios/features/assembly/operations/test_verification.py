@@ -128,11 +128,11 @@ async def test_reversed_votes_are_a_problem_and_stop_the_result_until_it_is_canc
     assert await world.rows("SELECT id FROM decisions") == []
     for show in (open_card, open_details):
         assert "изменены в обход бота" in await show(world, VOTER, ballot)
-        assert "Решение принято" not in world.screen(VOTER)
+        assert "Рекомендация принята" not in world.screen(VOTER)
 
     await as_organiser(world, lambda request: ballots.cancel_ballot(request, ballot, "Подмена"))
     assert problems(world) == ""
-    assert "Решение принято" not in await open_card(world, VOTER, ballot)
+    assert "Рекомендация принята" not in await open_card(world, VOTER, ballot)
 
 
 async def test_a_correction_does_not_cover_up_an_altered_count(world: World) -> None:

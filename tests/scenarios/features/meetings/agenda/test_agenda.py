@@ -144,7 +144,7 @@ async def test_a_chair_who_is_not_staff_runs_only_their_meeting(world, meeting):
     await assembly.check_in(world, own)
     await open_item(world, own, account=MEMBER)
     await move(world, "Утвердить план", account=MEMBER)
-    assert "принято" in await world.presses(MEMBER, ru("hall-unanimously"))
+    assert "принята" in await world.presses(MEMBER, ru("hall-unanimously"))
     await open_item(world, meeting, account=MEMBER)
     assert ru("item-add-vote") not in await world.all_labels(MEMBER)
 
@@ -195,7 +195,7 @@ async def test_before_the_meeting_a_motion_is_only_drafted(world, meeting):
     world.clock.tick(days=3)
     await assembly.check_in(world, later)
     assert "Утвердить смету" in await open_item(world, later)
-    assert "принято" in await world.presses(ORGANISER, ru("item-put"), ru("hall-unanimously"))
+    assert "принята" in await world.presses(ORGANISER, ru("item-put"), ru("hall-unanimously"))
 
 
 async def test_a_deleted_item_takes_its_drafts_and_leaves_no_gap(world, meeting):

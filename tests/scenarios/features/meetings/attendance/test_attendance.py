@@ -351,6 +351,16 @@ async def test_sign_in_sheet_names_the_expected_people(world: World, meeting: Me
     assert "устарела" in world.alert(CARDIO)
 
 
+async def test_sign_in_sheet_names_an_announced_deputy(world: World, meeting: Meeting) -> None:
+    await world.presses(IMPLANT, ru("rsvp-colleague"))
+    await add_representative(world, 2, 777)
+    await open_list(world, meeting)
+    await world.presses(ORGANISER, ru("sign-in-sheet"))
+    voters, _others = docx.Document(BytesIO(last_file(world, ORGANISER))).tables
+    people = {row.cells[1].text: row.cells[2].text for row in voters.rows}
+    assert people["ООО «Обь-Имплант»"].startswith("Человек 777")
+
+
 async def test_list_shows_the_name_that_a_check_in_records(world: World, running: Meeting):
     await world.execute("UPDATE people SET name = 'Орлова Анна Павловна'")
     await open_list(world, running)

@@ -67,7 +67,7 @@ async def test_projector_follows_the_meeting_and_hides_choices_until_the_close(
     await assembly.cast_vote(cluster, ballot, 502, "for")
     await assembly.close_ballot(cluster, ballot)
     page = await hall.reloads()
-    assert "принято" in page
+    assert "Рекомендация принята" in page
     assert 'class="bars"' in hall.html
     for private in ("Иванов", "Человек", "+7"):
         assert private not in page

@@ -87,7 +87,7 @@ async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_i
         ORGANISER, ru("item-add-vote"), ru("ballot-kind-motion"), ru("hall-use-title")
     )
     shown = await world.presses(ORGANISER, ru("hall-unanimously"))
-    assert shown.splitlines()[-2:] == [ru("result-unsigned"), ru("ballot-is-advisory")]
+    assert "Рекомендация принята, ждёт подписи" in shown
     assert world.labels(ORGANISER)[0] == ru("item-next")
     ballot = await assembly.load_ballot(world, 1)
     assert (ballot.question, ballot.verdict) == ("Утвердить план", Verdict.ADOPTED)
@@ -264,8 +264,8 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
         ORGANISER, MARK_HANDS, NAMES[FIRST], HAND_AGAINST
     )
     counted = await world.presses(ORGANISER, ru("hall-others-for", count=5))
-    assert "Предложение принято\nСнизить взнос вдвое (поправка или порядок ведения)" in counted
-    assert "Решение принято" not in counted
+    assert "Предложение принято, ждёт подписи\nСнизить взнос вдвое (поправка или" in counted
+    assert "Рекомендация принята" not in counted
     motion = await world.presses(ORGANISER, ru("item-put"))
     assert "Ввести взносы" in motion
     assert ru("ballot-procedural") not in motion
@@ -358,7 +358,7 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     assert shown.startswith("Не состоялось: нет кворума")
     assert ru("result-too-few-voted", present=6, of=7) in shown
     assert world.labels(ORGANISER)[0] == ru("hall-next-round")
-    assert "Голосование не состоялось." in shown
+    assert "Не состоялось: нет кворума" in shown
     assert "подпи" not in shown
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NO_QUORUM
 
@@ -398,7 +398,7 @@ async def test_the_items_page_has_the_hands_while_its_ballot_is_open(world, meet
     assert "Ким возражал" in shown
 
     shown = await page.presses(ru("hall-others-for", count=5))
-    assert ru("ballot-verdict-adopted") in shown
+    assert ru("ballot-verdict-advisory-adopted") in shown
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
 
 
@@ -531,7 +531,7 @@ async def test_the_screen_follows_the_phones_and_counting_is_in_view(world, meet
         await assembly.cast_vote(world, ballot, VOTER_BASE + number, "A")
     assert "— 4" in await wait_for_refresh(world)
     assert list_rows(world).count([ru("hall-close")]) == 1
-    assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, ru("hall-close"))
+    assert ru("ballot-verdict-advisory-adopted") in await world.presses(ORGANISER, ru("hall-close"))
 
 
 def list_rows(world: World) -> list[list[str]]:

@@ -63,7 +63,7 @@ async def test_totals_reach_signed_minutes_without_names_or_papers(world: World,
     assert has_text(shown[-1], "result-silent", count=1)
     shown.append(await world.presses(ORGANISER, SAVE))
     assert ru("ballot-hand-totals") in shown[-1]
-    assert ru("result-unsigned") in shown[-1]
+    assert "ждёт подписи" in shown[-1]
     shown.append(await press(world, CHAIR, callbacks.ShowBallot(1)))
     assert ru("ballot-all-votes") not in await world.all_labels(CHAIR)
     shown.append(await press(world, CHAIR, ShowBallotDetails(1)))
@@ -90,12 +90,12 @@ async def test_totals_are_entered_and_corrected_on_the_website_days_later(world,
     assert ru("label-paper_issued") not in shown
     await page.fills(paper_totals="2 5 0")
     shown = await page.presses(SAVE)
-    assert ru("ballot-verdict-not_adopted") in shown
+    assert ru("ballot-verdict-advisory-not_adopted") in shown
 
     await page.opens("/ballots/1")
     assert MOTION in await page.presses(CORRECT)
     assert "5 за" not in await page.fills(paper_totals="5 за, 2 против")
-    assert ru("ballot-verdict-adopted") in await page.presses(SAVE)
+    assert ru("ballot-verdict-advisory-adopted") in await page.presses(SAVE)
 
     await page.opens("/ballots/1/hands")
     shown = await page.presses(ru("hall-segment-against"))
@@ -110,7 +110,7 @@ async def test_totals_are_corrected_from_the_result_by_one_question(world, meeti
     assert "2 5 0" in await world.presses(ORGANISER, CORRECT)
     review = await world.says(ORGANISER, "5 2 0")
     assert review.endswith(f"{MOTION}\nЗа — 5\nПротив — 2\nВоздержались — 0")
-    assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, SAVE)
+    assert ru("ballot-verdict-advisory-adopted") in await world.presses(ORGANISER, SAVE)
 
 
 async def test_totals_and_names_replace_each_other_only_after_a_question(world, meeting):

@@ -1,0 +1,80 @@
+"""Marks a milestone done from an organiser's message, whose words become its result (rule 6)."""
+
+from __future__ import annotations
+
+from bot.features.home.views import menu_button
+from bot.features.inbox.callbacks import SendToOrganisers
+from bot.features.inbox.handlers import check_own_message
+from bot.features.inbox.models import InboxItem
+from bot.features.roadmap import forms
+from bot.features.roadmap.callbacks import ChooseReachedAfterMessage, MarkReachedAfterMessage
+from bot.features.roadmap.models import ActionItem, select_open
+from bot.framework.dates import short_day
+from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.services import open_form_with_defaults, show_open_form
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import (
+    Button,
+    Capitalised,
+    Closing,
+    Heading,
+    Marker,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
+from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.sentences import list_dates, to_sentences
+
+routes = Routes(Permission.MANAGE, marker=Marker.MILESTONE)
+
+
+@routes.part(SendToOrganisers)
+def offer_to_mark(request: Request, inbox_item_id: int) -> Screen:
+    if not request.actor.is_organiser:
+        return screen()
+    mark = Button(Text("shortcut-milestone"), ChooseReachedAfterMessage(inbox_item_id))
+    return screen(buttons=[mark.as_rare()])
+
+
+@routes.page(ChooseReachedAfterMessage, authorise=check_own_message)
+def choose_milestone(request: Request, inbox_item_id: int) -> Screen:
+    def to_row(item: ActionItem) -> Row:
+        mark = MarkReachedAfterMessage(inbox_item_id, item.id)
+        return Row(Capitalised(item.text), [short_day(request, item.day)], mark)
+
+    milestones = select_open(request.store.action_items.list_milestones())
+    unplanned = Button(Text("roadmap-something-else"), MarkReachedAfterMessage(inbox_item_id, 0))
+    return screen(
+        Heading(Text("roadmap-which-done")),
+        Table(milestones, to_row),
+        buttons=[unplanned, menu_button()],
+        source=ChooseReachedAfterMessage(inbox_item_id),
+    )
+
+
+@routes.button(
+    MarkReachedAfterMessage, only_opens=True, refresh=show_open_form, authorise=check_own_message
+)
+def open_result(
+    request: Request, inbox_item: InboxItem, callback: MarkReachedAfterMessage
+) -> Screen:
+    """Open the form with her words as the result. If they name a day, none is assumed."""
+    form = forms.RESULT_FORM if callback.form_subject else forms.REACHED_FORM
+    answers = {}
+    if words := html_to_text_with_urls(inbox_item.html):
+        question = form.questions_by_key[forms.ACHIEVED_RESULT]
+        answers[question.key] = question.parse(words, ParseContext({}, request.local_now))
+    names_day = callback.form_subject and list_dates(to_sentences(words.splitlines()))
+    asked_key = forms.DONE_ON if names_day else ""
+    step = open_form_with_defaults(request, form, callback.form_subject, answers, step=asked_key)
+    if inbox_item.files:
+        return step.append(Closing(Text("form-files-left-out")))
+    return step
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,85 @@
+"""Sends round for comments a file that staff have sent to the chat, by one form (rule 6)."""
+
+from __future__ import annotations
+
+from pathlib import PurePosixPath
+
+from bot.features.inbox.models import InboxItem
+from bot.features.inbox.views import job_button
+from bot.framework.forms.engine import Answers, Form, ParseContext
+from bot.framework.forms.reviews import Review
+from bot.framework.request import Request
+from bot.framework.screen import Screen, Text, screen
+from bot.lib.parsing.deadlines import ask_if_deadline_left, read_closing
+from bot.lib.parsing.sentences import Reading, list_content_words, only_words, to_sentences
+from bot.lib.refusal import Refusal
+from bot.plugins.documents import form_reviews, forms
+from bot.plugins.documents.models import Document
+from bot.plugins.documents.repository import DocumentRepository
+from bot.plugins.documents.review import services as reviews
+
+_MAX_OFFERED_DOCUMENTS = 3
+
+
+def _list_documents(request: Request) -> list[Document]:
+    """Return the documents that can get a new version, the newest first."""
+    documents = request.store.use(DocumentRepository).list_all()
+    current = [document for document in documents if not document.cancel_reason]
+    return sorted(current, key=lambda document: document.id, reverse=True)
+
+
+def find_document(request: Request, title: str) -> Document | None:
+    """Return the document with this title, of which the file is then a new version."""
+    for document in _list_documents(request):
+        if only_words(document.title) == only_words(title):
+            return document
+    return None
+
+
+def _read(request: Request, text: str, context: ParseContext) -> Reading:
+    """Take her words as the note, read their deadline, and offer titles."""
+    reading = Reading(is_plain=True)
+    sentences = to_sentences(text.splitlines())
+    if any(list_content_words(sentence.prose) for sentence in sentences):  # not a date alone
+        reading.add(forms.REVIEW_NOTE, [text])
+    read_closing(reading, forms.DUE, sentences, context.now, is_final=False)
+    ask_if_deadline_left(reading, forms.DUE, sentences, context.now)
+
+    titles = [document.title for document in _list_documents(request)[:_MAX_OFFERED_DOCUMENTS]]
+    if file := context.answers.get(forms.FILE):
+        name = PurePosixPath(request.store.files.get_name(file)).stem
+        titles.insert(0, name.replace("_", " "))
+    reading.add(forms.TITLE, titles, is_sure=False)
+    return reading
+
+
+FORM = Form(
+    "document_review",
+    (
+        forms.DOCUMENT_FORM.questions_by_key[forms.TITLE],
+        forms.VERSION_FORM.questions_by_key[forms.FILE],
+        *forms.REVIEW_FORM.questions,
+    ),
+    read=_read,
+    read_uses_store=True,
+)
+
+
+def prepare(request: Request) -> Answers:
+    """Refuse if there is nobody to ask, and suggest a deadline."""
+    if not reviews.list_asked_ids(request, None):
+        raise Refusal("review-nobody-to-ask")
+    return {forms.DUE: reviews.default_due(request).isoformat()}
+
+
+def review(request: Request, answers: Answers) -> Review:
+    document = find_document(request, answers[forms.TITLE])
+    return form_reviews.review_sent_file(request, document, answers[forms.FILE])
+
+
+def offer(request: Request, inbox_item: InboxItem) -> Screen:
+    """Offer the form under an organiser's message that has a document."""
+    has_document = inbox_item.files.startswith("document:")
+    if not (request.actor.is_organiser and has_document):
+        return screen()
+    return screen(buttons=[job_button(Text("review-new"), inbox_item.id, FORM, row=4)])
