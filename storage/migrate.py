@@ -1,8 +1,8 @@
 """Upgrades the database schema by applying each numbered .sql file once.
 
 A database's schema version is the number of the last file applied to it. A new database gets all
-the files, whose numbers begin at 25 with the whole schema of release 1.2. A database of that or an
-earlier release gets what it lacks from the folder `until_1_2` in place of that first file.
+the files, whose numbers begin at 25 with the whole schema. A database that already has
+migrations below 25 gets those that it lacks from the folder `until_1_2` in place of that file.
 
 The views are in `views.sql`. They are dropped before a migration and created after the last one,
 because PostgreSQL fixes a view's columns when it is created, and refuses to change a column that a

@@ -85,7 +85,8 @@ class Sql:
         """Return the result of `load`, kept until the unit of work writes, rolls back or ends.
 
         A unit may serve several people, so the result must depend only on the key and the stored
-        data. All callers get the same object, and must not change it.
+        data. All callers get the same object, and must not change it. What depends on the user goes
+        through `Request.load_once` instead.
         """
         if self._loaded is None:
             return load()

@@ -250,7 +250,7 @@ def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
     Stop the bot and leave out CHAT_ID: the test asks you to press Start, press a button and send a
     file. With CHAT_ID, which is your Telegram user id or a group's id, it only sends, and is safe
     beside a running bot or a webhook. It changes no cluster data. The JSON has no ids, names or
-    token. So far this command has not run against the live Telegram or a public mail provider.
+    token.
     """
     import asyncio
 

@@ -118,8 +118,8 @@ class Settings(BaseSettings):
     Ключ подписей, обязателен с PostgreSQL: openssl rand -hex 32."""
     # It stays because links and sessions are signed with the keys that it selects.
     secret_key_salt: str = Field("default", max_length=40, description="up to 40 characters")
-    """Mixed into SECRET_KEY. For a cluster that had a name in 1.2, that name; otherwise leave it.
-    Добавка к SECRET_KEY. Если в версии 1.2 у кластера было имя, укажите его; иначе не меняйте."""
+    """Mixed into SECRET_KEY. Leave it as it is: emailed links and sessions depend on it.
+    Добавка к SECRET_KEY. Не меняйте: от неё зависят ссылки в письмах и сеансы на сайте."""
     organisers: validators.AddressList = Field(
         (), description="comma-separated Telegram user ids and email addresses, or nothing"
     )

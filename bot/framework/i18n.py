@@ -345,7 +345,12 @@ def format_utc_offset(local: datetime) -> str:
 
 
 def escape_user_text(text: str) -> str:
-    """Return HTML in which nothing can be clicked."""
+    """Return HTML in which nothing can be clicked.
+
+    Any plain string may be a name that an outsider chose, so an invisible character breaks its
+    links. A view asks for links with `Linkified` or `contact_text`. Stored names, pages and Word
+    files do not have that character.
+    """
     return html.escape(disable_links(text), quote=False)
 
 

@@ -6,7 +6,7 @@ is refused if the stamp would now be another, or is missing. It protects the per
 grants nothing.
 
 A button by which staff enter or remove an organisation's answer also rests on that answer; see
-`Acting.rests_on`.
+`Acting.rests_on`. Marks that the same person has made since do not outdate it.
 """
 
 from __future__ import annotations

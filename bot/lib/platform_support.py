@@ -1,4 +1,4 @@
-"""Everything that differs between Linux, macOS and Windows.
+"""Everything that differs between Linux, macOS and Windows. No other module asks which it is.
 
 Only Linux is supported as a server. The other two run the demo and a trial, without the
 protections that they lack: see docs/limits.en.md.

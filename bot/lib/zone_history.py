@@ -3,6 +3,7 @@
 A cluster can change its zone. A meeting that was held at 10:00 in Novosibirsk must still read
 "10:00" after a change to Moscow time. `build_zone` returns a `ZoneInfo` that sees to this, so
 `at.astimezone(zone)` and `datetime.combine(day, time, zone)` are right wherever they are written.
+So no record stores a zone: the journal has the changes, and `request.app.zone` knows them.
 """
 
 from __future__ import annotations

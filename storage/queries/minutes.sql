@@ -43,7 +43,7 @@ WHERE replace(' ' || scan || ' ', :word, '') <> ' ' || scan || ' '
 ORDER BY id;
 
 -- name: has_unsorted_notes$
--- Return whether an agenda item's speeches are only the notes that were typed before 1.5.
+-- Return whether an agenda item's speeches are really notes that were typed under no heading.
 SELECT has_unsorted_notes FROM agenda_items WHERE id = :id;
 
 -- name: find_next_minutes_number$

@@ -3,6 +3,9 @@
 This is the one meaning of "outdated": whatever route has changed the records, an unsigned edition
 that differs from them cannot be signed. People and organisations are compared by id, so a new name
 is no difference. Nor is a later dissent.
+
+No route has to remember the minutes: `asking_first` makes this comparison before and after every
+action, and undoes one that outdates an edition until the user has agreed.
 """
 
 from __future__ import annotations
@@ -211,7 +214,7 @@ class _Identities:
     joined_ids: Mapping[int | None, int]
     """The present id of each person whose two accounts have been joined, by their former one."""
     has_assignee_ids: bool
-    """False for an edition from before 1.4, which knows its assignees only by name."""
+    """False for an edition that stores only the names of its assignees, without their ids."""
 
     def of_person(self, person: Participant | None) -> object:
         if person is None or person.person_id is None:

@@ -29,7 +29,7 @@ from bot.lib.parsing.text import join_filled
 FORMAT = 2
 """The `Content.format` of new editions.
 
-Upgraded clusters still have editions in format 1. They are read as they are, and never converted,
+A database may also hold editions in format 1. They are read as they are, and never converted,
 because they were signed.
 """
 
@@ -68,7 +68,7 @@ class Participant:
     power: PowerOfAttorney | None = None
     """Without its scan."""
     organisation_id: int | None = field(default=None, compare=False)
-    """The id of `organisation`; None in an edition from before 1.5."""
+    """The id of `organisation`; None if the edition stores only the name."""
 
 
 @dataclass(frozen=True)
@@ -133,7 +133,7 @@ class Result:
     present_ids: tuple[int, ...] = field(default=(), compare=False)
     """The organisations that were in the hall during it. The file's hash covers the voters."""
     roll_ids: tuple[int, ...] | None = field(default=None, compare=False)
-    """The organisations on its roll; None in an edition from before 1.5."""
+    """The organisations on its roll; None if the edition does not store them."""
     round_number: int = 1
     earlier_winners: tuple[str, ...] = field(default=(), compare=False)
     """The titles of the options that won in its earlier rounds, which are results of their own."""
@@ -159,7 +159,7 @@ class Assignment:
     """None if it is for every organisation."""
     due: date
     action_item_id: int | None = field(default=None, compare=False)
-    """None in an edition from before 1.4, like the ids of its assignee."""
+    """None if the edition stores no ids, either of the item or of its assignee."""
     organisation_id: int | None = field(default=None, compare=False)
     person_id: int | None = field(default=None, compare=False)
 
@@ -267,7 +267,7 @@ class Content:
     is_counted_by_system: bool = False
     """Whether the first edition was issued automatically, so that no person answers for the count.
 
-    Editions from before 1.6 lack it, and keep naming the secretary as their stored files do.
+    An edition that is stored without this field names the secretary, as its stored file does.
     """
     quorum: int
     """How many of the voters had to take part."""
@@ -518,13 +518,13 @@ class Edition:
     signer_name: str | None = None
     """With their organisation or place, like `scanner_name`. Some rows have only the name."""
     pressed_at: datetime | None = None
-    """When "Sign" was pressed. Rows from before 1.6 have only `signed_at`."""
+    """When "Sign" was pressed. Some signed rows have only `signed_at`."""
     scan: str = ""
     """The references of the signed paper's files, separated by spaces; "" once it is withdrawn."""
     scanned_by: int | None = None
     scanner_name: str | None = None
     scanned_at: datetime | None = None
-    """When the present scan came. Rows from before 1.6 have only `signed_at`."""
+    """When the present scan came. Some rows with a scan have only `signed_at`."""
 
     @property
     def signature_at(self) -> datetime | None:

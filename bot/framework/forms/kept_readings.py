@@ -2,7 +2,8 @@
 
 A reader is a function of its arguments alone, so a kept result cannot be stale. A transaction that
 needs a long reading ends with `ReadingNeededError`. The dispatcher then awaits `read_aside`, while
-the writing thread serves others, and runs the transaction again.
+the writing thread serves others, and runs the transaction again. Only a reader that looks something
+up (`Form.read_uses_store`), such as the road map's, stays in the transaction.
 """
 
 from __future__ import annotations

@@ -598,6 +598,10 @@ def submit_reviewed(
 
     Otherwise a question that must be asked again, or the handler's own refusal, says more.
 
+    The draft keeps a checksum of the review's words and the time for which it was drawn. The review
+    is drawn again, if need be for that time, and must read the same. So a form lists nothing that
+    it relies on, and a new minute or day does not outdate its review.
+
     Raises:
         Refusal: If the review is outdated. The caller must roll back.
     """

@@ -513,6 +513,9 @@ def prepare_message(
     Its reader must still have the right to it, and the kind's `before_send` must agree. A group has
     no rights: its settings have decided what is posted there. If a check crashes, the message is
     sent as queued, so that one bad row cannot block the outbox.
+
+    The record's policy is asked as it would be for a press, so no sender checks rights. A kind that
+    is only for staff, or must reach somebody who has lost their rights, says so in `permission`.
     """
     kind = MessageKind.DECLARED.get(message.kind)
     if kind is None:

@@ -1,4 +1,8 @@
-"""Draws a message that is already in a chat as its reader should see it now."""
+"""Draws a message that is already in a chat as its reader should see it now.
+
+A change marks the messages that show a record as stale, with `redraw_cards`. A worker then redraws
+each with its reader's present rights. That can fail, so no rule may rest on it.
+"""
 
 from __future__ import annotations
 

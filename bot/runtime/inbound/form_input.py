@@ -63,7 +63,11 @@ def is_late(request: Request, asked_at: datetime) -> bool:
 
 
 def mark_if_late(request: Request, draft: Draft) -> Draft:
-    """Return the stored draft as a message finds it: with `LATE_KEY` if the message `is_late`."""
+    """Return the stored draft as a message finds it: with `LATE_KEY` if the message `is_late`.
+
+    A marked draft is submitted only from its review. A screen that takes text without a form, such
+    as a cell of the register, gets the same verdict as `FreeMessage.is_late`.
+    """
     if draft.changed_at and is_late(request, draft.changed_at):
         return replace(draft, answers={**draft.answers, engine.LATE_KEY: YES})
     return draft

@@ -1,5 +1,8 @@
 """Stops a press that was quicker than the eye or the line, before its handler (product rule 10).
 
+For a moment after a press, no button that may have taken its place acts. Quick marks are not
+exempt, so a list of marks must keep its number of rows while people tick it.
+
 State in memory is enough, since such a press follows another within seconds. Buttons are remembered
 only by a hash that is salted for this process, because they may hold a secret choice.
 """

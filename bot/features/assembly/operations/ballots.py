@@ -57,7 +57,7 @@ def count(context: Context, ballot: Ballot) -> Outcome:
 def get_summary(context: Context, ballot: Ballot) -> CountSummary:
     """Return a counted ballot's summary, which is counted anew if none is stored.
 
-    A migration may clear the summaries, and 1.3.0 may have been stopped before it stored them all.
+    A migration may clear the summaries, and a stop may come before all are stored again.
     """
     stored = context.store.ballots.find_summary(ballot.id)
     return stored or summarise_count(ballot, context.store.votes.load_box(ballot))

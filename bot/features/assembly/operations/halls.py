@@ -2,6 +2,9 @@
 
 A resolution gets its hall from the marks when it is typed (`roll.fix_moment`). So does a motion
 that is made of it, until that opens and has a roll of its own. No mark changes a final one.
+
+A latecomer joins no earlier `Moment`. A mark made after the meeting is kept apart: it counts, but
+makes no quorum until the secretary confirms it.
 """
 
 from __future__ import annotations

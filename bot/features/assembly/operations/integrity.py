@@ -100,7 +100,7 @@ FORMATS = {
 """By number. A released format never changes: to commit to another field, add the next one.
 
 New commitments use the highest number, and each old one is checked in the format that it names.
-Format 1 stays because the journal of an upgraded cluster has such entries, and is never rewritten.
+Format 1 stays because a cluster's journal may have such entries, and is never rewritten.
 """
 
 

@@ -62,7 +62,7 @@ def _load_seats(context: Context, meeting: Meeting, only_ids: Collection[int] | 
     if not has_fixed_roll(context, meeting):
         return member_seats
 
-    if meeting.roll_version is None:  # it is written up afterwards, or began in release 1.3.0
+    if meeting.roll_version is None:  # it is written up afterwards, or began with no stored roll
         first_members = list_members_at(context, meeting.body_id, meeting.held_at, only_ids)
         fixed_seats = to_seats(first_members, stored_seats)
     else:

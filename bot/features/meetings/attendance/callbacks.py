@@ -13,7 +13,7 @@ class RecordRsvp(Callback, tag="rsvp"):
     answer: Rsvp
     acting_for: int = 0
     version: int = 0
-    """Unused. The buttons that 1.3.0 has sent have this field."""
+    """Unused, but buttons that are still in chats carry this field."""
 
 
 class ShowRsvpFor(Callback, tag="rsvpfor"):
@@ -28,7 +28,7 @@ class RecordGuestRsvp(Callback, tag="grsvp"):
     guest: int = 0
     """The id of the person whose answer staff enter; 0 for the user's own."""
     version: int = 0
-    """Unused. The buttons that 1.3.0 has sent have this field."""
+    """Unused, but buttons that are still in chats carry this field."""
 
 
 class CheckIn(Callback, tag="here"):

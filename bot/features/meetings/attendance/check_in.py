@@ -86,7 +86,7 @@ def matches_screen(
 
 def mark_toast(request: Request, meeting: Meeting, invitee: Seat | Guest, status: Text) -> Text:
     """Name whom a number has marked, since their line may be off the screen."""
-    # A former member whom an earlier release checked in loses its number together with its mark.
+    # A former member who is stored as checked in loses its number together with its mark.
     number = number_invitees(request, meeting).get(invitee_key(invitee), 0)
     name = shorten_line(invitee.name, MAX_TOAST_NAME_CHARS)
     return Text.of("attendance-toast", number=number, name=name, status=status)
