@@ -76,7 +76,6 @@ decision-nothing-to-mark = Nothing is left to mark on the road map.
 decision-completed = It completed a milestone of the road map
 decision-open-milestone = Open the milestone
 form-name-decided_milestone = milestone completed by a decision
-form-send-decided_milestone = Yes, it is done
 question-completed_milestone = <b>Which milestone does this decision complete?</b>
 label-completed_milestone = Milestone
 

@@ -126,12 +126,13 @@ task-late-advice = Mark it as done or move the date
 
 form-name-action_item = milestone on the road map
 form-name-reached_milestone = done outside the plan
-form-send-reached_milestone = Yes, it is done
+form-send-reached_milestone = Yes, done
 form-send-action_item = Add
 form-name-meeting_action_item = action item
 form-send-meeting_action_item = Save the action item
 form-name-milestone_result = milestone reached
-form-send-milestone_result = Yes, it is done
+form-send-milestone_result = Yes, done
+action-done-that-day = { form-send-milestone_result } on { $day }
 action-done-review = Mark “{ $text }” as done?
 action-done-review-told = All participants will hear within ten minutes.
 roadmap-item-review = Add “{ $text }”?

@@ -76,7 +76,6 @@ decision-nothing-to-mark = В дорожной карте больше нече�
 decision-completed = Этим решением выполнен пункт дорожной карты
 decision-open-milestone = Открыть пункт
 form-name-decided_milestone = выполнение пункта по решению
-form-send-decided_milestone = Да, выполнено
 question-completed_milestone = <b>Какой пункт дорожной карты выполнен этим решением?</b>
 label-completed_milestone = Пункт дорожной карты
 

@@ -133,6 +133,7 @@ form-name-meeting_action_item = поручение
 form-send-meeting_action_item = Записать поручение
 form-name-milestone_result = выполнение пункта дорожной карты
 form-send-milestone_result = Да, выполнено
+action-done-that-day = { form-send-milestone_result } { $day }
 action-done-review = Отметить выполнение пункта «{ $text }»?
 action-done-review-told = Все участники узнают в течение десяти минут.
 roadmap-item-review = Записать «{ $text }»?

@@ -22,6 +22,7 @@ from bot.features.decisions.wording import (
     minutes_and_clause,
 )
 from bot.features.roadmap import news
+from bot.features.roadmap.services import label_confirmation
 from bot.framework.feature import Feature, MenuSection, merge_features
 from bot.framework.forms.engine import Answers, Form
 from bot.framework.forms.questions import in_user_language, pick, picked_ids
@@ -94,6 +95,7 @@ def show_completing_decisions(request: Request, minutes: Meeting) -> Screen:
     refresh=show_decision,
     initial=milestones.propose_day,
     preview=milestones.review,
+    submit_label=label_confirmation,
     sending_jobs=[news.JOB],
 )
 def submit_milestone(request: Request, decision: Decision, answers: Answers) -> Screen:

@@ -490,6 +490,7 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
     refresh=show_action_item,
     initial=prepare_result,
     preview=services.review_result,
+    submit_label=services.label_confirmation,
     sending_jobs=[news.JOB],
 )
 def submit_result(request: Request, action_item: ActionItem, answers: Answers) -> Screen:

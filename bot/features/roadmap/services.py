@@ -10,6 +10,7 @@ from bot.features.people.reachability import warn_of_unreached
 from bot.features.roadmap import forms, lifecycle, news, pasted_plan, rules
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
 from bot.framework.acting import ActingFor
+from bot.framework.dates import short_day
 from bot.framework.forms.engine import SILENT_KEY, Answers, Draft
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import commonest_notice
@@ -168,6 +169,12 @@ def review_result(_request: Request, action_item: ActionItem, answers: Answers) 
         edits=edits,
         quoted_keys=(forms.ACHIEVED_RESULT,),
     )
+
+
+def label_confirmation(request: Request, answers: Answers) -> Text:
+    """Name the day on the review's button, so that she never confirms a proposed day unseen."""
+    day = date.fromisoformat(answers[forms.DONE_ON])
+    return Text.of("action-done-that-day", day=short_day(request, day))
 
 
 def mark_reached(

@@ -24,6 +24,8 @@ HEAD, METHODIST, OFFICIAL = 2001, 2023, 2025
 ASSEMBLY_TIME = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
 EVERYBODY, STAFF = ru("action-for-everybody"), ru("action-for-staff")
 NOBODY = ru("action-for-nobody")
+DONE_TODAY = ru("action-done-that-day", day="2 марта")
+"""The confirming button on the day on which the tests' clock starts."""
 MARK_DONE = (ru("action-done"), ru("form-skip"), ru("form-send-milestone_result"))
 """The presses on a milestone's card that close it today, without a result."""
 OWNER, OWNER_NAME = VOTER_BASE + 2, "Обь-Имплант"

@@ -151,9 +151,9 @@ async def start_the_road_map(story: Story) -> None:
     await secretary.presses("roadmap-template")
     await secretary.fills(template_date=story.meeting_day.isoformat())
     await secretary.presses("page-next", "form-send-roadmap_template")
-    await secretary.presses(
-        "template-register", "action-done", "page-next", "form-send-milestone_result"
-    )
+    await secretary.presses("template-register", "action-done", "page-next")
+    done_on_a_day = story.label("form-send-milestone_result")
+    await secretary.clicks(secretary.main.get_by_role("button", name=done_on_a_day))
     await secretary.opens_section("menu-roadmap")
     await secretary.sees(story.label("template-legal_form"))
 

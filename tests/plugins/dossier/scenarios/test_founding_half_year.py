@@ -198,7 +198,7 @@ async def download_the_minutes(world: World) -> list[str]:
 async def mark_a_milestone_from_its_decision(world: World) -> None:
     await world.presses_under(ORGANISER, MEETING, ru("decision-mark-milestone"))
     await world.presses(ORGANISER, "Создать инициативную группу", GROUP_MILESTONE)
-    await world.presses_keys(ORGANISER, "form-send-decided_milestone")
+    await world.presses_keys(ORGANISER, "form-send-milestone_result")
 
 
 async def paste_the_links(world: World) -> None:

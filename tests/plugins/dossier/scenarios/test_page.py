@@ -34,6 +34,7 @@ from tests.support.statements import count_statements
 from tests.support.steps import assembly, minutes
 from tests.support.steps.callbacks import press, send_callback
 from tests.support.steps.people import as_organiser, register_organisers
+from tests.support.steps.roadmap import DONE_TODAY
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, participant
 from tests.support.web_client import WebClient, telegram_user_browser
@@ -256,7 +257,7 @@ CASES = {
     GapKind.LATE_MILESTONES: Case(
         by_service(lambda request: add_milestone(request, "Опрос", days=-3)),
         "gap-late-mend",
-        pressing("action-done", "page-next", "form-send-milestone_result"),
+        lambda page, _world: page.presses(ru("action-done"), ru("page-next"), DONE_TODAY),
         "Опрос",
     ),
     GapKind.LINKS: Case(

@@ -17,13 +17,13 @@ from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, sign_minutes
 from tests.support.steps.people import change_status
 from tests.support.steps.records import wait
-from tests.support.steps.roadmap import NOBODY, add_item
+from tests.support.steps.roadmap import DONE_TODAY, NOBODY, add_item
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 MARK = ru("decision-mark-milestone")
-CONFIRM = ru("form-send-decided_milestone")
+CONFIRM = ru("form-send-milestone_result")
 MEMBER = CHAIR + 1
 OBSERVER = CHAIR + 7
 
@@ -87,7 +87,7 @@ async def test_a_repeal_asks_staff_about_the_milestone(cluster: World, answer: s
     await page.opens("/decisions/1")
     await page.presses(MARK)
     await page.fills(completed_milestone="1")
-    await page.presses(CONFIRM)
+    await page.presses(DONE_TODAY)
     assert MARK not in await page.opens("/decisions/1")
 
     await press(cluster, ORGANISER, callbacks.ShowDecision(1))

@@ -24,6 +24,7 @@ from tests.support.steps.live_cards import stop_redrawing
 from tests.support.steps.people import as_organiser, change_status
 from tests.support.steps.records import edit_fields, file_names, texts, wait
 from tests.support.steps.roadmap import (
+    DONE_TODAY,
     EVERYBODY,
     MARK_DONE,
     NOBODY,
@@ -298,7 +299,7 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
         ("2026-05-05", 2)
     ]
-    await page.presses(ru("action-done"), ru("page-next"), ru("form-send-milestone_result"))
+    await page.presses(ru("action-done"), ru("page-next"), DONE_TODAY)
     assert "Выполнено 1 из 1" in await page.opens("/roadmap")
     assert "Выполнено 15 января" in await page.submits(
         page.button(ru("record-save")), date="2026-01-15"

@@ -11,6 +11,7 @@ from tests.support.labels import en, ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import edit_fields, wait
 from tests.support.steps.roadmap import (
+    DONE_TODAY,
     OTHER,
     OWNER,
     OWNER_NAME,
@@ -42,7 +43,7 @@ async def test_expected_result_is_announced_only_if_she_chooses_it(
     await press(planned, ORGANISER, ShowMilestonesInProgress())
     await planned.presses(ORGANISER, "Каталог", ru("action-done"))
     assert EXPECTED in planned.unfolded(ORGANISER)
-    card = await planned.presses(ORGANISER, ru(key), CONFIRM)
+    card = await planned.presses(ORGANISER, ru(key), DONE_TODAY)
     assert ru("action-marked", day="2 марта 2026") in card
     await wait(planned, minutes=10)
 
@@ -64,7 +65,7 @@ async def test_page_does_not_fill_in_the_expected_result(planned: World) -> None
     await page.opens("/action-items/1")
     assert EXPECTED in await page.presses(ru("action-done"))
     assert "2 марта" in await page.presses(ru("page-next"))
-    await page.presses(CONFIRM)
+    await page.presses(DONE_TODAY)
     assert await planned.rows(RESULTS) == [("done", None)]
 
 
