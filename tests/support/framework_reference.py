@@ -24,6 +24,27 @@ CLASSES = (
     "bot.framework.feature.Feature",
 )
 OPENING = Path(__file__).with_suffix(".md.in")
+INTERNAL_MEMBERS = {
+    "Request": """
+        is_automatic rehearsed member_changes last_action_at first_part_at first_tried_at readings
+        has_masked_code confirmations download receipt_ids checked_acting renderer received_at
+        actor_ref sender_id savepoint find_record keep_loaded render render_for_chat
+    """,
+    "Screen": """
+        is_refusal field_errors version task_count flat_blocks heading option_blocks block_buttons
+        actions section_callbacks primary_button attached_files file for_chat for_page
+    """,
+    "Form": """
+        title questions_by_key defaults has_defaults needs_changes has_single_question
+        has_single_step needs_review
+    """,
+    "RecordType": """
+        label remove_permission replaced_text edit_form_name cancel_form_name back_from
+        read_answers build_notice list_editable
+    """,
+    "Feature": "routes forms record_types menu shortcuts dashboard jobs closing_jobs",
+}
+"""What the framework fills in or reads for itself. The page is for those who write a feature."""
 
 
 def generate() -> str:
@@ -45,7 +66,12 @@ def _describe_class(owner: griffe.Class) -> Iterator[str]:
     yield from _describe_docstring(owner, owner)
     if "dataclass" not in owner.labels:
         yield from _describe_member(owner["__init__"], owner)
-    members = [member for name, member in owner.all_members.items() if not name.startswith("_")]
+    internal = INTERNAL_MEMBERS.get(owner.name, "").split()
+    members = [
+        member
+        for name, member in owner.all_members.items()
+        if not name.startswith("_") and name not in internal
+    ]
     for member in sorted(members, key=_fields_then_properties_then_methods):
         yield f"### {owner.name}.{member.name}"
         yield from _describe_member(member, owner)
