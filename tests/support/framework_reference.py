@@ -31,20 +31,22 @@ INTERNAL_MEMBERS = {
         actor_ref sender_id savepoint find_record keep_loaded render render_for_chat
     """,
     "Screen": """
-        is_refusal field_errors version task_count flat_blocks heading option_blocks block_buttons
-        actions section_callbacks primary_button attached_files file for_chat for_page
+        field_errors version task_count flat_blocks option_blocks block_buttons actions
+        section_callbacks attached_files file for_chat for_page
     """,
     "Form": """
-        title questions_by_key defaults has_defaults needs_changes has_single_question
-        has_single_step needs_review
+        questions_by_key defaults has_defaults needs_changes has_single_question has_single_step
+        needs_review
     """,
     "RecordType": """
-        label remove_permission replaced_text edit_form_name cancel_form_name back_from
-        read_answers build_notice list_editable
+        remove_permission replaced_text edit_form_name cancel_form_name back_from read_answers
+        build_notice list_editable
     """,
     "Feature": "routes forms record_types menu shortcuts dashboard jobs closing_jobs",
 }
 """What the framework fills in or reads for itself. The page is for those who write a feature."""
+FAMILIAR_TYPES = {"Request", "Context", "Screen", "Text", "Callback", "Permission"}
+"""The page introduces and links these once, so its entries do not."""
 
 
 def generate() -> str:
@@ -99,7 +101,8 @@ def _describe_member(member: griffe.Object, owner: griffe.Class) -> Iterator[str
     if member.inherited:
         notes.append(f"Inherited from `{member.final_target.parent.name}`.")
     type_names = dict.fromkeys(re.findall(r"\b[A-Z][a-z]\w+", declaration))
-    own_types = [f"`{name}`" for name in type_names if name != owner.name and _find(name, owner)]
+    skipped = {owner.name, *FAMILIAR_TYPES}
+    own_types = [f"`{name}`" for name in type_names if name not in skipped and _find(name, owner)]
     if own_types:
         notes.append(f"Types: {', '.join(own_types)}.")
     if notes:

@@ -4,7 +4,8 @@ A long poll is silent anyway, so the system probes its connection and ends it if
 unanswered. The client then distrusts the connections of the other calls, and polls again.
 
 Only polls are probed, because only they can be repeated without harm: a message whose connection
-was ended by mistake would be sent twice.
+was ended by mistake would be sent twice. Such a call waits for its time-out instead. Nothing is
+probed behind a proxy, with a webhook, or on a system without `TCP_USER_TIMEOUT`.
 """
 
 from __future__ import annotations
