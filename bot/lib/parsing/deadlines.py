@@ -12,6 +12,7 @@ from bot.lib.parsing.sentences import (
     ENDING,
     DateWords,
     Reading,
+    Regex,
     Sentence,
     is_courtesy,
     is_filler,
@@ -40,19 +41,26 @@ _SPAN = rf"\b(?:{_SHORT_UNIT}|{WEEK}|(?:{words.UNTIL}) (?:the )?(?:{any_of(PARTS
 
 
 def read_closing(
-    reading: Reading, key: str, sentences: Sequence[Sentence], now: datetime, *, is_final: bool
+    reading: Reading,
+    key: str,
+    sentences: Sequence[Sentence],
+    now: datetime,
+    *,
+    is_final: bool,
+    answering: Regex = words.ANSWERING,
 ) -> None:
     """Read until when people answer or vote, from a clause that says nothing else.
 
     Args:
         is_final: Whether the deadline cannot be brought forward, as a ballot's. Then "by Friday"
             and "deadline: Friday" are only offered: the words must say that voting ends.
+        answering: Parts of the words that name what people do by then.
     """
     deadlines = []
     is_sure = True
     for each in list_coming(sentences, now):
         clause = f"{each.clause} {each.rest_of_clause}".strip()
-        is_about_answers = is_only_about_answers(clause)
+        is_about_answers = is_only_about_answers(clause, answering)
         is_limit = each.is_limit or says(f"{ENDING}|{words.DUE_LABEL}", each.clause)
         is_bare = is_only_about_end(clause)
         is_after_dash = says(" [—–-]$", each.before) and is_filler(each.after)

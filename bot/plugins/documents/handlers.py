@@ -475,7 +475,7 @@ def prepare_review(request: Request, document_version: DocumentVersion) -> Answe
         raise Refusal("review-exists")
     if not reviews.list_asked_ids(request, document_version.drafter_id):
         raise Refusal("review-nobody-to-ask")
-    return {forms.DUE: reviews.default_due(request).isoformat()}
+    return {forms.DUE: reviews.default_due(request, document_version.document_id).isoformat()}
 
 
 @routes.form(
@@ -506,6 +506,7 @@ routes.part(SendToOrganisers)(from_message.offer)
 def submit_sent_file(request: Request, answers: Answers) -> Screen:
     """Add a file as a new document, or as a version of its namesake, and open its review."""
     repository = request.store.use(DocumentRepository)
+    answers = {**answers, forms.DUE: from_message.resolve_due(request, answers)}
     document = from_message.find_document(request, answers[forms.TITLE])
     document_id = document.id if document else repository.add(answers[forms.TITLE], None)
     file = answers[forms.FILE]

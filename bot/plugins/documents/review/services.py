@@ -124,7 +124,11 @@ def list_asked_ids(context: Context, drafter_id: int | None) -> tuple[int, ...]:
     )
 
 
-def default_due(context: Context) -> date:
+def default_due(context: Context, document_id: int | None) -> date:
+    """Return the usual deadline. A corrected version keeps that of the review which it replaces."""
+    running = find_latest(context, document_id) if document_id else None
+    if running and running.is_open and running.due > context.today:
+        return running.due
     return context.app.calendar.add_working_days(context.today, DEFAULT_WORKING_DAYS)
 
 

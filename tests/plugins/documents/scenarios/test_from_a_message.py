@@ -61,6 +61,32 @@ async def test_under_a_known_title_it_is_a_new_version(world: World) -> None:
     assert await world.rows("SELECT document_id FROM document_versions") == [(1,), (1,)]
 
 
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Коллеги, направляю устав. Замечания просим прислать до 27 марта.",
+        "Ждём ваших замечаний и предложений до 27 марта",
+        "Please send your comments by 27 March",
+    ],
+)
+async def test_a_corrected_version_keeps_the_deadline_for_comments(
+    world: World, words: str
+) -> None:
+    await add_voters(world, 2, 7)
+    await send_file(world, "Устав.docx", words)
+    await world.presses(ORGANISER, SEND_ROUND, "Устав", SEND)
+
+    await send_file(world, "Устав_2.docx", "Ушла не та версия, срок тот же")
+    await world.presses(ORGANISER, SEND_ROUND)
+    assert "27 марта" in await world.says(ORGANISER, "Устав")
+    await world.presses(ORGANISER, SEND)
+    await send_file(world, "Смета.docx")
+    await world.presses(ORGANISER, SEND_ROUND, "Смета", SEND)
+
+    dues = await world.rows("SELECT due FROM document_reviews ORDER BY id")
+    assert dues == [("2026-03-27",), ("2026-03-27",), ("2026-03-17",)]
+
+
 async def test_only_staff_are_offered_it_and_only_for_a_file(world: World) -> None:
     await add_voters(world, 2, 7)
     await send_file(world, "Устав.docx", person=MEMBER)

@@ -138,6 +138,7 @@ question-review_note = <b>Covering note</b>
     For example, what to look at.
 label-review_note = Note
 review-preview = Send it for review?
+review-due-usual = The usual deadline
 review-will-close-earlier = The review of the earlier version will be closed.
 review-too-long = The deadline can be at most six months ahead. Give a day no later than { $latest }.
 review-exists = This version has already been sent for review. To extend the review, open it and edit its deadline.
