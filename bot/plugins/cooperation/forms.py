@@ -141,7 +141,10 @@ PROJECT_FORM = Form(
             tell=Tell.ALWAYS,
         ),
         questions.pick_organisation(LEAD, options=_list_possible_leads, tell=Tell.ALWAYS),
-        questions.pick_organisation(PARTICIPANTS, many=True, optional=True, tell=Tell.NEVER),
+        replace(
+            questions.pick_organisation(PARTICIPANTS, many=True, optional=True, tell=Tell.NEVER),
+            default=None,  # a joint project has partners, so the question is not folded
+        ),
         replace(
             questions.optional_text("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
             tell=Tell.ALWAYS,

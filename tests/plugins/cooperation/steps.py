@@ -51,9 +51,10 @@ async def create_project(world: World, person: int, title: str, *participants: s
     await open_section(world, person, ru("projects"), ru("project-new"))
     await world.says(person, title, "Заместить импорт")
     if participants:
-        await world.presses(person, ru("label-project_participants"))
         await world.says(person, "\n".join(participants))
         await world.presses_keys(person, "form-complete")
+    else:
+        await world.presses_keys(person, "pick-none")
     return await world.presses(person, ru("form-send-project"))
 
 

@@ -210,7 +210,7 @@ async def paste_the_links(world: World) -> None:
 async def add_a_project(world: World) -> None:
     await _open_section(world, "menu-participants", "menu-cooperation", "projects", "project-new")
     await world.says(ORGANISER, PROJECT, GOAL)
-    await world.presses(ORGANISER, LAD, ru("form-send-project"))
+    await world.presses(ORGANISER, LAD, ru("pick-none"), ru("form-send-project"))
 
 
 async def send_the_strategy_round(world: World) -> None:
