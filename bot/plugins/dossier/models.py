@@ -45,6 +45,8 @@ class GapKind(StrEnum):
     PARTICIPANTS = "participants"
     MINUTES = "minutes"
     FILES = "files"
+    DOCUMENTS = "documents"
+    """A document went round for comments or is on a ballot, and so is not annexed yet."""
     LETTERHEAD = "letterhead"
     TEXTS = "texts"
     SIGNER = "signer"

@@ -60,6 +60,7 @@ def list_gaps(
         GapKind.PARTICIPANTS: _find_empty_register(request, participants),
         GapKind.MINUTES: _list_unfinished_minutes(request),
         GapKind.FILES: _list_lost_files(request),
+        GapKind.DOCUMENTS: _list_unadopted_documents(request),
         GapKind.LETTERHEAD: _find_bare_letterhead(request),
         GapKind.TEXTS: _find_unanswered(answers, _TEXT_LABELS, Text("gap-texts-mend")),
         GapKind.SIGNER: _find_unanswered(answers, _SIGNER_LABELS, Text("gap-signer-mend")),
@@ -123,6 +124,19 @@ def _list_lost_files(request: Request) -> list[GapItem]:
         if digests.get(reference) not in present_digests and item not in lost:
             lost.append(item)
     return lost
+
+
+def _list_unadopted_documents(request: Request) -> list[GapItem]:
+    """Return the documents that members were asked about, and of which no version is adopted."""
+    versions = request.store.use(DocumentRepository).list_all_versions()
+    decided_ids = {version.document_id for version in versions if version.adopted_by_id}
+    items = {}
+    for version in sorted(versions, key=lambda version: version.edition):
+        is_proposed = version.review_id is not None or version.is_on_ballot
+        if is_proposed and version.is_undecided and version.document_id not in decided_ids:
+            target = ShowVersion(version.id)
+            items[version.document_id] = _item(version.title, Text("record-open"), target)
+    return list(items.values())
 
 
 def _find_bare_letterhead(request: Request) -> list[GapItem]:

@@ -61,6 +61,7 @@ _WORDINGS = {
     GapKind.FILES: _Wording(
         "gap-files", "gap-files-effect", Icon.ALERT, "gap-files-list", "warning"
     ),
+    GapKind.DOCUMENTS: _Wording("gap-documents", "gap-documents-effect", Icon.FILE, tone="warning"),
     GapKind.LETTERHEAD: _Wording("gap-letterhead", "gap-letterhead-effect", Icon.BODY),
     GapKind.TEXTS: _Wording("gap-texts", "gap-texts-effect", Icon.FILE),
     GapKind.SIGNER: _Wording("gap-signer", "gap-signer-effect", Icon.PERSON),

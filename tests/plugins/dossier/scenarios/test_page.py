@@ -25,15 +25,18 @@ from bot.plugins.dossier.repository import DossierRepository
 from bot.plugins.figures.columns.models import Cell, CellKey, ColumnKind, Printing, RegisterColumn
 from bot.plugins.figures.columns.repository import RegisterColumnRepository
 from bot.plugins.figures.requests.callbacks import GiveFigures
+from tests.plugins.documents.steps import STRATEGY_TITLE, add_document, draft_adoption, open_review
 from tests.plugins.dossier import paper_clusters
 from tests.plugins.dossier.steps import download_dossier, open_dossier
 from tests.plugins.figures import steps as figures
 from tests.support.labels import ru
 from tests.support.plugins import needs_plugins
+from tests.support.samples.word import word_file
 from tests.support.statements import count_statements
 from tests.support.steps import assembly, minutes
 from tests.support.steps.callbacks import press, send_callback
 from tests.support.steps.people import as_organiser, register_organisers
+from tests.support.steps.records import wait
 from tests.support.steps.roadmap import DONE_TODAY
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, participant
@@ -150,6 +153,20 @@ async def restore_scan(_page: WebClient, world: World) -> None:
     world.app.file_store.contents.write(sha256(SCAN).hexdigest(), SCAN)
 
 
+async def send_strategy_round(world: World) -> None:
+    await add_document(world, word_file("Цели"))
+    await open_review(world)
+
+
+async def adopt_strategy(page: WebClient, world: World) -> None:
+    assert page.button(ru("version-to-ballot"))
+    await draft_adoption(world)
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
+    for number in NUMBERS:
+        await world.presses(VOTER_BASE + number, ru("ballot-choice-for"))
+    await wait(world, days=10)
+
+
 async def forget_operator(world: World) -> None:
     def work(request: Request) -> None:
         cluster = request.app.cluster
@@ -211,6 +228,7 @@ CASES = {
     ),
     GapKind.MINUTES: Case(hold_meeting, "gap-minutes-mend", upload_scan),
     GapKind.FILES: Case(lose_scan, "record-open", restore_scan),
+    GapKind.DOCUMENTS: Case(send_strategy_round, "record-open", adopt_strategy, STRATEGY_TITLE),
     GapKind.LETTERHEAD: Case(
         forget_operator,
         "gap-letterhead-mend",

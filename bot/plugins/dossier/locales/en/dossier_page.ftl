@@ -43,6 +43,12 @@ gap-files-effect = The dossier will say “submitted separately”. Add the file
 gap-files-scan = Scan of the minutes: { $title }
 gap-files-list = Open the annexes
 
+gap-documents = { $count } { $count ->
+        [one] document will not be annexed
+       *[other] documents will not be annexed
+    }
+gap-documents-effect = The dossier annexes the documents that a ballot has adopted. Put the document to a vote, or add the file yourself.
+
 gap-letterhead = The letterhead is incomplete
 gap-letterhead-effect = The title page will lack the name and address of the organisation that runs the cluster.
 gap-letterhead-mend = Fill in the letterhead
