@@ -8,6 +8,7 @@ roadmap-add = Add
 roadmap-export = Download for Excel
 roadmap-show = Open the road map
 roadmap-summary = What the cluster has done, and what lies ahead.
+roadmap-mark-this = Done: { $text }
 roadmap-which-done = Which one is done?
 roadmap-something-else = Something not planned
 roadmap-whole = The whole road map

@@ -8,6 +8,7 @@ roadmap-add = Добавить
 roadmap-export = Скачать в Excel
 roadmap-show = Открыть дорожную карту
 roadmap-summary = Что кластер уже сделал и что впереди.
+roadmap-mark-this = Выполнено: { $text }
 roadmap-which-done = Что выполнено?
 roadmap-something-else = То, чего нет в плане
 roadmap-whole = Вся дорожная карта

@@ -17,6 +17,8 @@ from bot.features.roadmap.models import (
     Phase,
     select_open,
 )
+from bot.lib.parsing.matching import MIN_PREFIX_CHARS, list_keywords, stem
+from bot.lib.parsing.text_folding import fold_spelling
 from bot.lib.work_calendar import WorkCalendar
 
 END_OF_DAY = time(23, 59)
@@ -27,6 +29,7 @@ LONG_CLOSED_AFTER = timedelta(days=365)
 MIN_WARNING = timedelta(days=3)
 """The least warning of a milestone that is worth waiting for until after the days off."""
 
+_MIN_SHARED_WORDS = 2
 _ENDED_STAGES = {ActionItemStage.REPORTED, ActionItemStage.DONE, ActionItemStage.CANCELLED}
 
 ASSEMBLY_CODE = "assembly"
@@ -360,3 +363,20 @@ def stage_after_change(item: ActionItem, today: date) -> ActionItemStage:
     if is_near_or_late and item.notified_stage in (ActionItemStage.PLANNED, ActionItemStage.SOON):
         return item.notified_stage
     return stage
+
+
+def find_resembled(message: str, items: Sequence[ActionItem]) -> ActionItem | None:
+    """Return the item whose title shares most words with a message: two at least, or all it has.
+
+    «Стратегия принята» resembles «Принять стратегию кластера». The result is only ever offered.
+    """
+    text = fold_spelling(message)
+    best_item = None
+    best_count = 0
+    for item in items:
+        roots = [stem(word)[:MIN_PREFIX_CHARS] for word in list_keywords(item.text)]
+        count = sum(root in text for root in roots)
+        if count > best_count and count >= min(_MIN_SHARED_WORDS, len(roots)):
+            best_item = item
+            best_count = count
+    return best_item

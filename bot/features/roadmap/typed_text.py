@@ -6,7 +6,7 @@ from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
 from bot.features.inbox.models import InboxItem
-from bot.features.roadmap import forms
+from bot.features.roadmap import forms, rules
 from bot.features.roadmap.callbacks import ChooseReachedAfterMessage, MarkReachedAfterMessage
 from bot.features.roadmap.models import ActionItem, select_open
 from bot.framework.dates import short_day
@@ -29,16 +29,27 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.sentences import list_dates, to_sentences
+from bot.lib.parsing.text import shorten_line
 
 routes = Routes(Permission.MANAGE, marker=Marker.MILESTONE)
 
+_MAX_TITLE_CHARS = 25
+_ROW_BELOW_THE_JOBS = 5
+
 
 @routes.part(SendToOrganisers)
-def offer_to_mark(request: Request, inbox_item_id: int) -> Screen:
+def offer_to_mark(request: Request, inbox_item: InboxItem) -> Screen:
+    """Offer the list of milestones under "More", and in view the one that her words resemble."""
     if not request.actor.is_organiser:
         return screen()
-    mark = Button(Text("shortcut-milestone"), ChooseReachedAfterMessage(inbox_item_id))
-    return screen(buttons=[mark.as_rare()])
+    choose = Button(Text("shortcut-milestone"), ChooseReachedAfterMessage(inbox_item.id))
+    buttons = [choose.as_rare()]
+    milestones = select_open(request.store.action_items.list_milestones())
+    if item := rules.find_resembled(html_to_text_with_urls(inbox_item.html), milestones):
+        label = Text.of("roadmap-mark-this", text=shorten_line(item.text, _MAX_TITLE_CHARS))
+        mark = MarkReachedAfterMessage(inbox_item.id, item.id)
+        buttons.append(Button(label, mark, row=_ROW_BELOW_THE_JOBS))
+    return screen(buttons=buttons)
 
 
 @routes.page(ChooseReachedAfterMessage, authorise=check_own_message)

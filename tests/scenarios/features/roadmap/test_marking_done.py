@@ -152,6 +152,19 @@ async def test_her_message_becomes_the_result_of_the_milestone_she_chooses(plann
     assert await planned.rows(RESULTS) == [("done", "Напечатали 300 каталогов")]
 
 
+async def test_the_milestone_that_her_words_resemble_is_offered_in_view(planned: World) -> None:
+    offer = ru("roadmap-mark-this", text="Каталог")
+    await planned.says(ORGANISER, "/menu")
+    await planned.says(ORGANISER, "Выставка переносится")
+    usual_labels = planned.labels(ORGANISER)
+    assert offer not in usual_labels
+
+    await planned.says(ORGANISER, "Напечатали 300 каталогов")
+    assert [label for label in planned.labels(ORGANISER) if label != offer] == usual_labels
+    await planned.presses(ORGANISER, offer, CONFIRM)
+    assert await planned.rows(RESULTS) == [("done", "Напечатали 300 каталогов")]
+
+
 async def test_the_day_is_asked_if_her_message_names_one(planned: World) -> None:
     await planned.says(ORGANISER, "/menu")
     await planned.says(ORGANISER, "Вчера напечатали каталоги")

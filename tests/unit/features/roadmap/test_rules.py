@@ -193,3 +193,20 @@ def test_template_proposes_nothing_in_the_past_and_takes_nothing_as_done(days_la
 def test_template_does_not_propose_an_assembly_whose_day_has_passed():
     steps = rules.plan_template(date(2026, 7, 6), {}, date(2026, 7, 7), CALENDAR)
     assert set(steps) == {entry.code for entry in rules.TEMPLATE if entry.offset_days > 0}
+
+
+@pytest.mark.parametrize(
+    ("message", "title"),
+    [
+        ("Стратегия принята сегодня", "Принять стратегию кластера"),
+        ("Ассоциация зарегистрирована 26 января. Поздравляем!", "Зарегистрировать ассоциацию"),
+        ("We have printed the catalogues", "Catalogue"),
+        ("Собрание кластера в четверг", None),
+        ("", None),
+    ],
+)
+def test_a_message_resembles_a_title_by_two_words_or_by_its_only_one(message, title):
+    titles = ("Принять стратегию кластера", "Зарегистрировать ассоциацию", "Catalogue", "?")
+    items = [replace(MILESTONE, text=each) for each in titles]
+    found = rules.find_resembled(message, items)
+    assert (found.text if found else None) == title
