@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import FOR
+from bot.features.assembly.models import FOR, Meeting
 from bot.features.people.models import OrganisationStatus
 from tests.support.labels import ru
 from tests.support.samples import minutes as samples
@@ -14,12 +14,14 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import reach_deadline, send_vote
 from tests.support.steps.callbacks import press
+from tests.support.steps.files import last_file
 from tests.support.steps.minutes import issue_minutes, sign_minutes
 from tests.support.steps.people import change_status
-from tests.support.steps.records import wait
+from tests.support.steps.records import file_names, wait
 from tests.support.steps.roadmap import DONE_TODAY, NOBODY, add_item
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
+from tests.support.word_text import text_lines
 from tests.support.world import World
 
 MARK = ru("decision-mark-milestone")
@@ -99,13 +101,19 @@ async def test_a_repeal_asks_staff_about_the_milestone(cluster: World, answer: s
     assert await cluster.rows("SELECT state FROM action_items WHERE id = 1") == [(state,)]
 
 
+async def issue_remote_minutes(world: World) -> Meeting:
+    """Issue the minutes of votes that staff entered, which an observer does not get yet."""
+    await change_status(world, name_of(8), OrganisationStatus.OBSERVES)
+    vote = await assembly.add_meeting(world, is_remote=True)
+    await vote_by_hands(world, vote, "Утвердить стратегию", "+++++++")
+    await samples.close(world, vote)
+    await issue_minutes(world, vote)
+    assert ru("minutes-download") not in world.labels(OBSERVER)
+    return vote
+
+
 async def test_an_observer_gets_the_minutes_of_a_remote_ballot_once_signed(cluster: World):
-    await change_status(cluster, name_of(8), OrganisationStatus.OBSERVES)
-    vote = await assembly.add_meeting(cluster, is_remote=True)
-    await vote_by_hands(cluster, vote, "Утвердить стратегию", "+++++++")
-    await samples.close(cluster, vote)
-    await issue_minutes(cluster, vote)
-    assert ru("minutes-download") not in cluster.labels(OBSERVER)
+    vote = await issue_remote_minutes(cluster)
 
     [(signer,)] = await cluster.rows(
         "SELECT i.address FROM minutes m JOIN identities i ON i.person_id = m.asked_id"
@@ -113,4 +121,34 @@ async def test_an_observer_gets_the_minutes_of_a_remote_ballot_once_signed(clust
     await sign_minutes(cluster, vote, int(signer))
 
     assert "Утвердить стратегию" in cluster.unfolded(OBSERVER)
-    assert ru("minutes-download") in cluster.labels(OBSERVER)
+    await cluster.presses_keys(OBSERVER, "minutes-download")
+    assert "Утвердить стратегию" in " ".join(text_lines(last_file(cluster, OBSERVER)))
+
+
+async def test_a_scan_reaches_an_observer_and_offers_its_uploader_the_milestone(cluster: World):
+    vote = await issue_remote_minutes(cluster)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens(f"/minutes/{vote.id}")
+    await page.presses(ru("minutes-add-scan"))
+    await page.attaches("протокол.pdf")
+    await page.presses(ru("form-send-minutes_scan"))
+
+    await page.presses(MARK)
+    await page.fills(completed_milestone="1")
+    await page.presses(CONFIRM)
+    assert await cluster.rows("SELECT state FROM action_items WHERE id = 1") == [("done",)]
+    await cluster.settle()
+    assert "протокол.pdf" in file_names(cluster, OBSERVER)
+
+
+async def test_an_observer_gets_automatic_minutes_with_the_result(cluster: World):
+    await change_status(cluster, name_of(8), OrganisationStatus.OBSERVES)
+    vote = await send_vote(cluster, "Утвердить стратегию")
+    for account in range(CHAIR, CHAIR + 5):
+        await assembly.cast_vote(cluster, vote.ballots[0], account, FOR)
+    await reach_deadline(cluster, vote)
+    await wait(cluster, hours=12)
+
+    for account in (MEMBER, OBSERVER):
+        await cluster.presses_keys(account, "minutes-open", "minutes-get-file")
+        assert "Утвердить стратегию" in " ".join(text_lines(last_file(cluster, account)))
