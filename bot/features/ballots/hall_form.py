@@ -7,6 +7,8 @@ from dataclasses import replace
 from bot.features.assembly.models import AgendaItem, BallotKind, Meeting
 from bot.features.ballots import forms, review
 from bot.features.ballots.reading import read_ballot
+from bot.features.bodies.force import is_asked_in_hall
+from bot.features.bodies.force_question import HALL_BODY, ask_force_in_hall
 from bot.features.decisions.wording import starts_with_verb
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Draft, Form, Suggestions
@@ -17,11 +19,14 @@ ITEM_TITLE = "title"
 
 
 def initial_answers(request: Request, meeting: Meeting, item: AgendaItem) -> Answers:
-    return {
+    answers = {
         **forms.initial_answers(request),
         **forms.offer_former_members(request, meeting),
         ITEM_TITLE: item.title,
     }
+    if is_asked_in_hall(request, meeting):
+        answers[HALL_BODY] = str(meeting.body_id)
+    return answers
 
 
 def suggest_title(answers: Answers) -> Suggestions:
@@ -57,6 +62,7 @@ BALLOT_FORM = Form(
         ),
         questions.switch(forms.IS_PROCEDURAL, default=False),
         *forms.RULE_QUESTIONS,
+        ask_force_in_hall(),
     ),
     echo=_echo,
     find_unusable_choices=forms.find_unusable_choices,

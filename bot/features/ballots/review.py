@@ -206,6 +206,8 @@ def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers:
         day=dates.local_day(request, meeting.starts_at),
         number=item.number,
     )
+    if answers.get(force_question.FORCE):  # the first choice also reaches a meeting that has begun
+        meeting = replace(meeting, legal_force=None)
     review = build_review(request, meeting, ballot, answers, question)
     warnings = list(review.warnings)
     if ballot.procedure is Procedure.SECRET:
@@ -216,6 +218,7 @@ def review_for_item(request: Request, item: AgendaItem, ballot: Ballot, answers:
     return replace(
         review,
         cards=partial(_open_in_hall, meeting, saved_ids),
+        quoted_keys={*review.quoted_keys, force_question.FORCE},
         edits=[*review.edits, {forms.PROCEDURE: Text("label-ballot_procedure")}],
         warnings=warnings,
     )

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Body, Meeting
+from bot.features.assembly.models import Body, LegalForce, Meeting
 from bot.features.bodies import services
 from bot.features.bodies.callbacks import ApplyForce
-from bot.features.bodies.force_question import FORCE_LABELS, apply_answer
+from bot.features.bodies.force_question import FORCE, FORCE_LABELS, apply_answer
 from bot.framework.dates import local_day
 from bot.framework.forms.engine import Answers
-from bot.framework.request import Context
+from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Button, Callout, Text
 from bot.lib.refusal import Refusal
 
@@ -21,6 +21,27 @@ def save_answer(context: Context, body_id: int, answers: Answers) -> None:
     chosen = apply_answer(body, answers)
     if chosen != body:
         services.save(context, body, chosen)
+
+
+def is_asked_in_hall(request: Request, meeting: Meeting) -> bool:
+    """Return whether the form of a ballot at this meeting asks the force."""
+    body = request.store.bodies.get(meeting.body_id)
+    if body.has_chosen_force or body.cancel_reason or not request.actor.is_organiser:
+        return False
+    return request.store.minutes.find_last_signed(meeting.id) is None
+
+
+def save_hall_answer(request: Request, meeting: Meeting, answers: Answers) -> None:
+    """Save the first choice, also for this meeting if it began with a force that nobody chose.
+
+    Its opened ballots keep their own.
+    """
+    if not (answers.get(FORCE) and is_asked_in_hall(request, meeting)):
+        return
+    save_answer(request, meeting.body_id, answers)
+    if meeting.legal_force:
+        chosen = LegalForce(answers[FORCE])
+        request.store.meetings.save_roll_state(replace(meeting, legal_force=chosen))
 
 
 def may_reach(context: Context, body: Body, meeting: Meeting) -> bool:

@@ -23,6 +23,8 @@ FORCE_LABELS = {
 }
 _QUORUMS = "quorums_of_bodies_to_ask"
 """The entry of a draft with the quorum of each body that never chose, as JSON by the body's id."""
+HALL_BODY = "body_to_ask_force"
+"""The entry of a draft with the body whose meeting gets a ballot, if the user may choose for it."""
 
 
 def ask_force(body_key: str) -> Question:
@@ -46,6 +48,12 @@ def ask_force(body_key: str) -> Question:
         suggest=lambda answers: Suggestions(hint=find_quorum(answers)),
         look_up=_look_up_quorums,
     )
+
+
+def ask_force_in_hall() -> Question:
+    """Build the question for a ballot that is added to a meeting. It needs `HALL_BODY`."""
+    question = ask_force(HALL_BODY)
+    return replace(question, when=lambda answers: HALL_BODY in answers and question.when(answers))
 
 
 def _look_up_quorums(context: Context) -> Answers:

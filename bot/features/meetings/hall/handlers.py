@@ -28,6 +28,7 @@ from bot.features.ballots.new_body import add_new_body
 from bot.features.ballots.record import BALLOT
 from bot.features.ballots.review import review_for_item
 from bot.features.ballots.sending_to_phones import send_ballot
+from bot.features.bodies import force
 from bot.features.meetings.agenda import cards, services
 from bot.features.meetings.agenda.handlers import show_item, take_note
 from bot.features.meetings.agenda.item_state import is_on_web
@@ -166,11 +167,16 @@ def start_ballot(request: Request, agenda_item: AgendaItem) -> Answers:
 
 
 def _skip_review_of_motion(request: Request, draft: Draft, kind: str) -> Screen | None:
-    """Once the meeting has begun, let the text of a motion lead straight to the hands."""
+    """Once the meeting has begun, let the text of a motion lead straight to the hands.
+
+    It does not if the form has yet to ask the force of the body's decisions.
+    """
     if kind != BallotKind.MOTION or forms.QUESTION in draft.answers:
         return None
     meeting = services.get_meeting(request, request.store.agenda.get(draft.subject))
-    if meeting.stage(request.now) is MeetingStage.BEFORE:
+    if meeting.stage(request.now) is MeetingStage.BEFORE or force.is_asked_in_hall(
+        request, meeting
+    ):
         return None
     request.store.drafts.delete(request.actor.id, draft)
     # It replaces the answered question, whose buttons would do nothing.
@@ -197,7 +203,7 @@ def review_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -
     checks={forms.KIND: _skip_review_of_motion},
 )
 def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
-    services.check_is_changeable(request, agenda_item)
+    force.save_hall_answer(request, services.get_meeting(request, agenda_item), answers)
     ballot = _read_ballot(request, agenda_item, add_new_body(request, answers))
     return show_new(request, request.store.ballots.add(ballot))
 

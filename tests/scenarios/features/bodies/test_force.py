@@ -14,6 +14,7 @@ from tests.support.steps.meetings import fill_meeting_form
 from tests.support.steps.minutes import issue_minutes, read_minutes, sign_minutes
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 ANNA = VOTER_BASE + 2
@@ -69,6 +70,44 @@ async def test_review_leads_to_the_rules_of_a_body_that_has_chosen(cluster: Worl
     assert QUESTION not in await fill_meeting_form(cluster)
     asked = await cluster.presses_keys(ORGANISER, "label-body_legal_force")
     assert has_text(asked, "question-body_legal_force")
+
+
+async def _add_motion(world: World, meeting: Meeting, words: str) -> str:
+    await open_item(world, meeting)
+    await world.presses_keys(ORGANISER, "item-add-vote", "ballot-kind-motion")
+    return await world.says(ORGANISER, words)
+
+
+@pytest.mark.parametrize("has_begun", [False, True])
+async def test_ballot_added_to_a_meeting_asks_once(cluster: World, has_begun: bool) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting)
+    if has_begun:
+        await open_item(cluster, meeting)
+        await cluster.says(ORGANISER, "Слушали: доклад")
+
+    asked = await _add_motion(cluster, meeting, "Создать ассоциацию")
+    assert QUESTION in asked
+    assert "2 из 3" in asked
+    review = await cluster.presses(ORGANISER, FOUNDING)
+    assert ru("ballot-review-force-founding_preparatory") in review
+    await cluster.presses_keys(ORGANISER, "form-send-ballot", "hall-unanimously")
+
+    assert ru("minutes-doc-force-founding_preparatory") in await read_minutes(cluster, meeting)
+    assert QUESTION not in await _add_motion(cluster, meeting, "Утвердить план")
+
+
+async def test_page_of_a_hall_ballot_asks_too(cluster: World) -> None:
+    meeting = await assembly.add_meeting(cluster)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens(f"/minutes/{meeting.id}")
+    await page.presses(ru("item-add-vote"))
+    await page.presses(ru("ballot-kind-motion"))
+    await page.fills(ballot_question="Создать ассоциацию", first_legal_force="statutory")
+    await page.presses(ru("form-send-ballot"))
+
+    assert page.url.partition("#")[0].endswith(f"/minutes/{meeting.id}")
+    assert await cluster.rows("SELECT legal_force FROM bodies") == [("statutory",)]
 
 
 async def _decide_and_then_change_the_force(world: World) -> Meeting:
