@@ -43,7 +43,7 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     """Return the local URL that shows a reply as its status; None if it needs its own page.
 
     The user returns to `origin`, with its query and page number, if the reply is that screen, one
-    of its sections, a screen that such a section replaces, or a short receipt.
+    of its sections, a screen that it or such a section replaces, or a short receipt.
     Any other card or list is shown at its own address.
     """
     codec = request.app.renderer.codec
@@ -58,7 +58,7 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     screen = _load_or_empty(request, path)
     if screen.source:
         url = urls.to_path(codec, codec.encode(screen.source)) + separator + query
-        if not source or codec.decode(source) == screen.source:
+        if not source or codec.decode(source) in (screen.source, *screen.replaces):
             return url
         if codec.decode(source) in screen.section_callbacks:
             return f"{url}#{urls.to_anchor(codec, source)}"
@@ -83,9 +83,14 @@ def returns_to_origin(request: Request, reply: Reply, origin: str) -> bool:
 
 
 def is_replaced(codec: CallbackCodec, reply: Reply, url: str) -> bool:
-    """Return whether the URL names a section that stands in for the reply's screen."""
-    anchor = url.partition("#")[2]
-    return bool(anchor) and anchor != urls.to_anchor(codec, reply.rendered.source)
+    """Return whether the URL names a page or a section that stands in for the reply's screen."""
+    source = reply.rendered.source
+    if not source:
+        return False
+    address, _, anchor = url.partition("#")
+    if anchor:
+        return anchor != urls.to_anchor(codec, source)
+    return address.partition("?")[0] != urls.to_path(codec, source)
 
 
 def _load_or_empty(request: Request, path: str) -> Screen:

@@ -230,10 +230,28 @@ class ShowMinutes(Callback, tag="min"):
     """The id of the meeting or absentee vote."""
 
 
+class NewAgendaItem(Callback, tag="itemnew"):
+    meeting_id: int
+
+
+class TickAttendance(Callback, tag="atttick"):
+    meeting_id: int
+
+
 class ShowDraftItem(Callback, tag="minitem"):
     """Show an agenda item as the minutes will print it, with the ways to add to it."""
 
     agenda_item_id: int
+
+
+class ShowDraftHands(Callback, tag="minhands"):
+    """Show the hands of a ballot on a page that leads back to the draft minutes."""
+
+    FIELDS_WITHOUT_POLICY = ("is_correction",)
+
+    ballot_id: int
+    is_correction: int
+    """Whether the ballot was counted already. If it was not, its count ends this step."""
 
 
 class IssueMinutes(Callback, tag="minissue"):

@@ -8,7 +8,7 @@ from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import times
 from bot.features.assembly.operations.meetings import check_may_be_dated
 from bot.features.minutes import chairs, choices, forms, officers, services, signers, typos
-from bot.features.minutes.content import collect_outline, name_person
+from bot.features.minutes.content import collect, collect_outline, name_person, with_voters
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.forms import engine
@@ -40,6 +40,18 @@ def collect_as_answered(request: Request, state: MinutesState, answers: Answers)
         secretary=content.secretary or name_person(request, request.actor.id),
         counters=answers.get(forms.COUNTERS, content.counters) or None,
     )
+
+
+def collect_draft(request: Request, meeting: Meeting) -> Content:
+    """Return the minutes with what the user has answered in the issue form, if it is open."""
+    answers = forms.find_issue_answers(request, meeting.id)
+    if not answers:
+        return collect(request, meeting)
+    outline = collect_as_answered(request, load_state(request, meeting), answers)
+    content = with_voters(request, outline)
+    chair = officers.with_typed_name(content.chair, answers)
+    secretary = officers.with_typed_name(content.secretary, answers)
+    return replace(content, chair=chair, secretary=secretary)
 
 
 # Issuing

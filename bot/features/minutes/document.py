@@ -74,11 +74,15 @@ class MinutesDocument:
     def phrases(self) -> Phrases:
         return Phrases(self.content, self.language)
 
+    @property
+    def title(self) -> str:
+        return self._translate("minutes-doc-title", number=self._number())
+
     def render_minutes(self) -> bytes:
         """Return the DOCX file; raise RenderError if it cannot be written."""
         content = self.content
         appendices = Appendices(self.phrases).list_by_title()
-        blocks: list[Block] = [*self.list_opening(len(appendices))]
+        blocks: list[Block] = [*self._facts(), *self.list_turnout(len(appendices)), *self._agenda()]
         for section in content.sections:
             blocks += self._item_heading(section)
             blocks += self._section(section, content.dissents)
@@ -101,7 +105,7 @@ class MinutesDocument:
             )
             blocks += [paragraph(reference, style=Style.ANNEX), paragraph(title, style=Style.TITLE)]
             blocks += appendix
-        return self._render(self._translate("minutes-doc-title", number=self._number()), blocks)
+        return self._render(self.title, blocks)
 
     def render_copy(self, stored: bytes) -> bytes:
         """Return the edition's stored file, saying who signed it if somebody did so by a press."""
@@ -131,7 +135,7 @@ class MinutesDocument:
         secretary = self.phrases.name(content.secretary) or BLANK
         blocks = [
             *self._facts(),
-            *self._turnout(appendix_count=0),
+            *self.list_turnout(appendix_count=0),
             _numbered(section.item.number, self._title(section), Style.NUMBERED_ITEM),
             *self._section(section, list(dissents.values())),
             paragraph(style=Style.GAP),
@@ -141,10 +145,6 @@ class MinutesDocument:
             layout.signature_line(self._translate("minutes-doc-secretary"), secretary),
         ]
         return self._render(self._translate("minutes-doc-extract"), blocks)
-
-    def list_opening(self, appendix_count: int = 0) -> list[Paragraph]:
-        """Return what stands between the title and the first item."""
-        return [*self._facts(), *self._turnout(appendix_count), *self._agenda()]
 
     def list_item(self, section: MinutedItem) -> list[Block]:
         """Return what stands under an item's heading."""
@@ -162,6 +162,21 @@ class MinutesDocument:
 
     def _render(self, title: str, blocks: Sequence[Block]) -> bytes:
         """Put the head above the blocks, and write the file."""
+        content = self.content
+        number = self._translate("minutes-doc-number", number=self._number())
+        document = Document(
+            (*self.list_head(title), *blocks),
+            title=f"{title} {number}",
+            author=content.cluster,
+            language=self._translate("doc-language"),
+            created_on=content.day,
+        )
+        return render_process.render(document)
+
+    # The opening part
+
+    def list_head(self, title: str) -> list[Paragraph]:
+        """Return the cluster, the body, the title with its subtitles, and the date line."""
         content = self.content
         edition = self.edition
         body = content.body or self._translate("minutes-doc-assembly")
@@ -191,19 +206,17 @@ class MinutesDocument:
         ]
         head += [paragraph(subtitle, style=Style.SUBTITLE) for subtitle in subtitles]
         head.append(paragraph(f"{day_text}\t{number}", style=Style.DATE_LINE))
-        document = Document(
-            (*head, *blocks),
-            title=f"{title} {number}",
-            author=content.cluster,
-            language=self._translate("doc-language"),
-            created_on=content.day,
-        )
-        return render_process.render(document)
-
-    # The opening part
+        return head
 
     def _facts(self) -> list[Paragraph]:
-        """Return the labelled lines under the title. One whose value is not known is left out."""
+        lines = []
+        for key, text in self.describe_facts().items():
+            label = Strong(self._translate(key))
+            lines.append(paragraph(label, f"\t{text}", style=Style.SHORT_FACT))
+        return lines
+
+    def describe_facts(self) -> dict[str, str]:
+        """Return the lines under the title by the key of their label, without the unknown ones."""
         content = self.content
         phrases = self.phrases
         facts = {}
@@ -226,13 +239,7 @@ class MinutesDocument:
             facts["minutes-doc-secretary"] = phrases.describe(content.secretary)
         if content.results:
             facts["minutes-doc-counters"] = self._counters()
-
-        lines = []
-        for key, text in facts.items():
-            if text:
-                label = Strong(self._translate(key))
-                lines.append(paragraph(label, f"\t{text}", style=Style.SHORT_FACT))
-        return lines
+        return {key: text for key, text in facts.items() if text}
 
     def _way_of_voting(self) -> str:
         secrecies = {result.ballot.is_secret for result in self.content.results}
@@ -279,7 +286,7 @@ class MinutesDocument:
             return self._translate("minutes-doc-counted-from-bot", names=names)
         return names
 
-    def _turnout(self, appendix_count: int) -> list[Paragraph]:
+    def list_turnout(self, appendix_count: int) -> list[Paragraph]:
         """Return who took part, with a reference to the first appendix if there is one."""
         content = self.content
         gap = paragraph(style=Style.GAP)
@@ -342,6 +349,11 @@ class MinutesDocument:
         )
 
     def _agenda(self) -> list[Paragraph]:
+        if not self.content.sections:
+            return []
+        return [heading(self._translate("minutes-doc-agenda")), *self.list_agenda()]
+
+    def list_agenda(self) -> list[Paragraph]:
         paragraphs = []
         for section in self.content.sections:
             title = self._title(section)
@@ -349,9 +361,7 @@ class MinutesDocument:
                 title = self._translate("minutes-doc-late", title=title.rstrip("."))
             line = wording.with_full_stop(title)
             paragraphs.append(_numbered(section.item.number, line, Style.RESOLUTION))
-        if not paragraphs:
-            return []
-        return [heading(self._translate("minutes-doc-agenda")), *paragraphs]
+        return paragraphs
 
     def _title(self, section: MinutedItem) -> str:
         if not self.content.is_remote:

@@ -9,14 +9,40 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, MeetingStage
 from bot.features.minutes.content import collect_outline, with_voters
 from bot.features.minutes.document import MinutesDocument
+from bot.features.minutes.models import Attendance, Content
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.framework.callbacks import Callback
+from bot.framework.records import access
+from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Request
-from bot.framework.screen import Block, Button, Column, Heading, Row, Section, Table, Text
+from bot.framework.screen import (
+    Aside,
+    Avatar,
+    Block,
+    Button,
+    Column,
+    Facts,
+    Heading,
+    Look,
+    Row,
+    Section,
+    Table,
+    Text,
+    lines,
+)
 from bot.lib.reports import docx_model
+
+_MISSING_FACTS = {
+    "minutes-doc-when": Text("minutes-draft-asked-at-issue"),
+    "minutes-doc-where": Text("minutes-draft-no-place"),
+    "minutes-doc-notice": None,
+    "minutes-doc-chair": Text("minutes-draft-asked-at-issue"),
+    "minutes-doc-secretary": Text("minutes-draft-secretary-issues"),
+}
+"""What stands for each line under the title while it is not known, in the printed order."""
 
 
 def is_typed_up_on_page(request: Request, meeting: Meeting) -> bool:
@@ -24,16 +50,55 @@ def is_typed_up_on_page(request: Request, meeting: Meeting) -> bool:
     return bool(request.sender.session) and not meeting.is_remote_or_cancelled
 
 
-def list_blocks(request: Request, meeting: Meeting) -> list[Block]:
-    """Return the whole draft: its opening, a section for each item, and its ending."""
-    content = with_voters(request, collect_outline(request, meeting))
+def list_blocks(request: Request, meeting: Meeting, content: Content) -> list[Block]:
+    """Return the whole draft: its title block, a section for each item, and its ending."""
     document = MinutesDocument(content, None, request.language)
     ballots = request.store.ballots.list_for_meeting(meeting.id)
-    check_in = Button(Text("item-check-in"), callbacks.ShowAttendance(meeting.id))
-    blocks: list[Block] = [Heading(Text("minutes-draft-opening"), link=check_in)]
-    blocks += _to_page(document.list_opening())
-    blocks += [_item_section(section.item, ballots) for section in document.content.sections]
-    return blocks + _to_page(document.list_ending())
+    edit = None
+    if access.may_edit(request, meeting):
+        edit = Button(Text("minutes-draft-edit"), EditRecord.of(meeting))
+    check_in = None
+    if meeting.stage(request.now) is not MeetingStage.BEFORE:
+        check_in = Button(Text("item-check-in"), callbacks.TickAttendance(meeting.id))
+    add_item = Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id))
+    return [
+        Heading(Text("minutes-draft-opening"), link=edit),
+        Table(document.list_head(document.title), _to_head_row, look=Look.TITLE_BLOCK),
+        _list_facts(document),
+        Heading(Text("minutes-draft-present"), link=check_in),
+        *_to_page(document.list_turnout(appendix_count=0)),
+        Heading(Text("label-meeting_agenda"), link=add_item),
+        lines(*map(_to_text, document.list_agenda())) or Text("minutes-draft-no-items"),
+        *(_item_section(section.item, ballots) for section in content.sections),
+        *_to_page(document.list_ending()),
+        Aside(_list_present(document)),
+    ]
+
+
+def list_replaced(meeting: Meeting) -> list[Callback]:
+    """Return the screens on which the forms of the draft would otherwise end."""
+    return [callbacks.ShowMeeting(meeting.id), callbacks.ShowAttendance(meeting.id)]
+
+
+def _list_facts(document: MinutesDocument) -> Facts:
+    """Return the printed facts, and say of each missing one where it will come from."""
+    return Facts({**_MISSING_FACTS, **document.describe_facts()})
+
+
+def _to_head_row(paragraph: docx_model.Paragraph) -> Row:
+    if paragraph.style is docx_model.Style.MINUTES_TITLE:
+        paragraph = docx_model.paragraph(docx_model.Strong(str(paragraph.spans[0])))
+    return Row(_to_text(paragraph))
+
+
+def _list_present(document: MinutesDocument) -> Table[Attendance]:
+    """List the voters that came, each with its representative, as the first appendix does."""
+
+    def to_row(voter: Attendance) -> Row:
+        attendee = document.phrases.name(voter.attendee)
+        return Row(voter.name, [attendee], lead=Avatar(voter.name, is_organisation=True))
+
+    return Table(document.content.attending_voters, to_row, caption=Text("attendance-who-came"))
 
 
 def print_item(request: Request, meeting: Meeting, item: AgendaItem) -> list[Block]:

@@ -36,6 +36,7 @@ from bot.features.minutes.answers import (
     check_times,
     check_typo,
     collect_as_answered,
+    collect_draft,
     follow_officer,
     open_issue,
     open_typo,
@@ -55,8 +56,8 @@ from bot.features.minutes.callbacks import (
     UseMessageAsScan,
     WithdrawMinutesScan,
 )
-from bot.features.minutes.content import collect, minutes_date, name_person, with_voters
-from bot.features.minutes.models import Content, Edition
+from bot.features.minutes.content import minutes_date, name_person
+from bot.features.minutes.models import Edition
 from bot.features.minutes.printed import Corrections
 from bot.features.minutes.state import MinutesState, load_state
 from bot.features.minutes.watching import watch_minutes
@@ -134,18 +135,6 @@ def show_files(request: Request, minutes: Meeting) -> Screen:
     raise Refusal("minutes-line-not-issued")
 
 
-def _collect_draft(request: Request, meeting: Meeting) -> Content:
-    """Return the minutes with what the user has answered in the issue form, if it is open."""
-    answers = forms.find_issue_answers(request, meeting.id)
-    if not answers:
-        return collect(request, meeting)
-    outline = collect_as_answered(request, load_state(request, meeting), answers)
-    content = with_voters(request, outline)
-    chair = officers.with_typed_name(content.chair, answers)
-    secretary = officers.with_typed_name(content.secretary, answers)
-    return replace(content, chair=chair, secretary=secretary)
-
-
 @routes.page(
     callbacks.GetMinutesFile,
     permission=Permission.READ_MINUTES,
@@ -155,7 +144,7 @@ def _collect_draft(request: Request, meeting: Meeting) -> Content:
 def get_file(request: Request, minutes: Meeting, number: int, language: Language) -> Screen:
     """Send an edition's Word file or, before the issue, a draft to those who run the meeting."""
     if runs_meeting(request, minutes) and not request.store.minutes.find_latest(minutes.id):
-        return _file_screen(files.draft_file(request, _collect_draft(request, minutes), language))
+        return _file_screen(files.draft_file(request, collect_draft(request, minutes), language))
     edition = _get_edition(request, minutes.id, number)
     return _file_screen(files.minutes_file(request, edition, language))
 

@@ -17,6 +17,7 @@ from bot.features.assembly.policies import may_see, runs_meeting
 from bot.features.assembly.views import altered_callout, show_meeting
 from bot.features.decisions.views import item_dissent_buttons, withdraw_label
 from bot.features.minutes import draft, signers, views
+from bot.features.minutes.answers import collect_draft
 from bot.features.minutes.callbacks import AddMinutesScan, CorrectMinutes, ShowMinutesFiles
 from bot.features.minutes.content import collect_outline, list_dissents
 from bot.features.minutes.models import Content, Edition
@@ -83,7 +84,11 @@ def _with_next_step(request: Request, state: MinutesState, callout: Callout) -> 
 
 def _draft_screen(request: Request, state: MinutesState) -> Screen:
     meeting = state.meeting
-    content = collect_outline(request, meeting)
+    is_typed_up = runs_meeting(request, meeting) and draft.is_typed_up_on_page(request, meeting)
+    if is_typed_up:
+        content = collect_draft(request, meeting)
+    else:
+        content = collect_outline(request, meeting)
     title = Text("minutes-open")
     buttons = []
     if runs_meeting(request, meeting):
@@ -94,11 +99,10 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     buttons.append(Button(Text("form-back"), show_meeting(meeting)).as_back())
 
     callout = Callout("neutral", Text("minutes-not-issued"))
-    is_typed_up = runs_meeting(request, meeting) and draft.is_typed_up_on_page(request, meeting)
     if is_typed_up:
         if meeting.stage(request.now) is not MeetingStage.BEFORE:
             callout = replace(callout, text=Text("minutes-draft-hint"))
-        body = draft.list_blocks(request, meeting)
+        body = draft.list_blocks(request, meeting, content)
     else:
         body = summarise(content, content.dissents)
     page = screen(
@@ -108,7 +112,9 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
         *body,
         buttons=buttons,
     )
-    return replace(page, is_checklist=is_typed_up)
+    if is_typed_up:
+        return replace(page, is_checklist=True, replaces=draft.list_replaced(meeting))
+    return page
 
 
 def _without_typed(content: Content) -> Content:

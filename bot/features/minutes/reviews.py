@@ -32,7 +32,8 @@ from bot.features.minutes.models import AwaitedScan, Content, Edition
 from bot.features.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.minutes.wording import count_unfilled_seats, hours_text
 from bot.features.people.reachability import describe_audience, warn_of_unreached
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.callbacks import EditAnswer
+from bot.framework.forms.engine import Answers, Draft
 from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import Rehearsal, commonest_notice
 from bot.framework.forms.reviews import Review
@@ -159,9 +160,17 @@ def review_issue(request: Request, minutes: Meeting, answers: Answers) -> Review
         edits=[
             {forms.SIGNER: Text("label-minutes_signer"), forms.BEGAN: Text("minutes-edit-times")}
         ],
-        buttons=lambda _draft: buttons,
+        buttons=lambda draft: [*_list_time_buttons(minutes, draft), *buttons],
         warnings=[*warnings, *review.warnings],
     )
+
+
+def _list_time_buttons(meeting: Meeting, draft: Draft) -> list[Button]:
+    """Return a page's way to the real times. A chat has it among the review's `edits`."""
+    if meeting.is_remote:
+        return []
+    edit = EditAnswer(draft.version, forms.BEGAN)
+    return [Button(Text("minutes-edit-times"), edit).not_in_chat()]
 
 
 def _list_unanswered(request: Request, item: AgendaItem) -> list[int]:
@@ -206,11 +215,13 @@ def _describe_times(request: Request, content: Content) -> Text:
 def _list_hall_gaps(content: Content, answers: Answers) -> list[Text]:
     """Warn of missing times and names, and of an early beginning that the issuer did not type."""
     warnings = []
-    if content.began_at is None:
+    if content.began_at is None and content.ended_at is None:
+        warnings.append(Text("minutes-times-unknown"))
+    elif content.began_at is None:
         warnings.append(Text("minutes-beginning-unknown"))
     elif content.began_at < content.starts_at and not answers.get(forms.BEGAN):
         warnings.append(Text.of("minutes-beginning-early", at=content.began_at))
-    if content.ended_at is None:
+    if content.began_at and content.ended_at is None:
         warnings.append(Text("minutes-end-unknown"))
     if unnamed := _list_unnamed(content):
         warnings.append(Text.of("minutes-unnamed", line=describe_unnamed(unnamed)))

@@ -128,6 +128,8 @@ class Screen:
     """Tells apart the steps of a form, which share a `source`: each opens on its first page."""
     email: EmailVersion = field(default_factory=EmailVersion)
     """What differs when it goes out as an email."""
+    replaces: Sequence[Callback] = ()
+    """The screens that its page stands in for: a step that would end on one returns to it."""
     is_checklist: bool = False
     """Whether it lists things to mend, so that the site returns to it after each edit begun here.
 

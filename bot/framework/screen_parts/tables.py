@@ -103,6 +103,8 @@ class Look(StrEnum):
     """
     CLAUSES = "clauses"
     """Paragraphs that must be read whole, such as resolutions. They are never split into pages."""
+    TITLE_BLOCK = "title-block"
+    """The centred lines at the top of a paper. A bold one is its title."""
 
 
 @dataclass(frozen=True)

@@ -18,7 +18,6 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.choices import choice_from_keys
 from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
 from bot.features.bodies.callbacks import NewBody
-from bot.features.meetings.attendance.callbacks import TickAttendance
 from bot.features.meetings.hall.callbacks import CloseInHall, EnterHand, EnterOtherHands
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import EditRecord
@@ -228,7 +227,7 @@ class AssemblyScript:
         self, meeting_id: int, meeting: DemoMeeting, present: Sequence[str]
     ) -> None:
         """Go through the agenda and issue the minutes. The first of those present chairs it."""
-        await self._open(TickAttendance(meeting_id))
+        await self._open(callbacks.TickAttendance(meeting_id))
         await self._say("\n".join(self._names(present)))
         await self._press("form-complete")
         items = await self._list_items(meeting_id)

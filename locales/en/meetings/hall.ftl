@@ -124,6 +124,7 @@ hall-close-sure = Not everybody present has voted. A secret vote cannot be added
 hall-close-question = Close the ballot?
 hall-close-fails-sure = Fewer organisations have voted than the quorum of { $quorum }. <b>If you close it now, the ballot fails</b>, and everybody will have to vote again.
 hall-next-round = Next round
+hall-to-draft = Back to the minutes
 hall-to-item = To the item
 hall-to-ballot = See the result
 hall-has-pressed = This organisation has voted itself, and its vote stands.

@@ -19,6 +19,12 @@ minutes-took-part = { $count } of { $of } { $of ->
     } took part
 minutes-draft = Draft minutes
 minutes-draft-opening = Opening part
+minutes-draft-edit = Edit the details
+minutes-draft-present = Attendance and quorum
+minutes-draft-no-items = There are no items yet.
+minutes-draft-no-place = Not given
+minutes-draft-asked-at-issue = To be given when the minutes are issued
+minutes-draft-secretary-issues = Whoever issues the minutes
 minutes-draft-hint = Under each item, type what was heard and decided, such as “Decided: approve the plan (8 for, 1 abstained)”. “Add the note” saves the notes of all items at once.
 minutes-draft-labelled = <b>{ $label }</b>{ $text }
 minutes-not-issued = The minutes are not issued yet
@@ -163,20 +169,21 @@ minutes-name-not-full = Enter at least the first name and the surname, with capi
 question-minutes_began = <b>When did the meeting really begin and end?</b>
 
     For example: 10:05–11:40, or only the beginning: 10:05.
-field-minutes_began = <b>Beginning</b> If it differs from the time recorded during the meeting.
+field-minutes_began = <b>Beginning</b> When the meeting really began. Leave it empty if the time recorded during the meeting is right.
 label-minutes_began = Beginning
 question-minutes_ended = <b>When did the meeting really end?</b>
 
     For example: 11:40, or with the beginning: 10:05–11:40.
-field-minutes_ended = <b>End</b> If it differs from the time recorded during the meeting.
+field-minutes_ended = <b>End</b> When it really ended.
 label-minutes_ended = End
 minutes-time-in-future = That time is still to come: { $at }. Enter the time again.
 minutes-date-is-signed = The minutes were signed with the date { $day }, by which their decisions are cited. The time can still be corrected, but not the day.
 minutes-will-state-times = The meeting was held on { $day }, { $hours }.
 minutes-will-state-no-times = The meeting was held on { $day }.
-minutes-beginning-unknown = ⚠️ The time of the beginning is not known: enter it, or the minutes will leave it out.
+minutes-beginning-unknown = ⚠️ The time of the beginning is not known. Press “{ minutes-edit-times }”, or the minutes will leave it out.
+minutes-times-unknown = ⚠️ It is not known when the meeting really began and ended. Press “{ minutes-edit-times }”, or the minutes will state only the date.
 minutes-beginning-early = ⚠️ The recorded beginning is earlier than announced: { $at }. If the meeting began later, correct the time.
-minutes-end-unknown = ⚠️ The time of the end is not known: enter it, or the minutes will leave it out.
+minutes-end-unknown = ⚠️ The time of the end is not known. Press “{ minutes-edit-times }”, or the minutes will leave it out.
 question-minutes_counters = <b>Who counted the votes, if not the secretary?</b>
 
     For example: A. Orlova, D. Kim
@@ -202,7 +209,7 @@ question-minutes_tell = <b>Tell the members of the new edition?</b>
 label-minutes_tell = Members
 minutes-tell-yes = Correct it and tell them
 minutes-tell-no = Correct it without telling
-minutes-edit-times = Times
+minutes-edit-times = Set the times
 minutes-will-issue = Issue minutes No. { $number }?
 minutes-will-reissue = Issue edition { $edition } of minutes No. { $number }?
 minutes-will-sign = <b>{ $chair ->

@@ -22,6 +22,12 @@ minutes-took-part = { $count ->
     }
 minutes-draft = Проект протокола
 minutes-draft-opening = Вводная часть
+minutes-draft-edit = Изменить сведения
+minutes-draft-present = Участники и кворум
+minutes-draft-no-items = Вопросов пока нет.
+minutes-draft-no-place = Не указано
+minutes-draft-asked-at-issue = Укажете при оформлении протокола
+minutes-draft-secretary-issues = Тот, кто оформит протокол
 minutes-draft-hint = Напишите под каждым вопросом, что слушали и что решили, например: «Решили: утвердить план (8 за, 1 воздержался)». Кнопка «Записать» сохранит записи сразу по всем вопросам.
 minutes-draft-labelled = <b>{ $label }</b>{ $text }
 minutes-not-issued = Протокол ещё не оформлен
@@ -177,20 +183,21 @@ minutes-name-not-full = Нужны хотя бы имя и фамилия, с з
 question-minutes_began = <b>Когда собрание началось и закончилось на самом деле?</b>
 
     Например: 10:05–11:40, или только начало: 10:05.
-field-minutes_began = <b>Начало</b> Если оно отличается от записанного в ходе собрания.
+field-minutes_began = <b>Начало</b> Когда собрание началось на самом деле. Если время записано в ходе собрания и верно, оставьте поле пустым.
 label-minutes_began = Начало
 question-minutes_ended = <b>Когда собрание закончилось на самом деле?</b>
 
     Например: 11:40, или вместе с началом: 10:05–11:40.
-field-minutes_ended = <b>Окончание</b> Если оно отличается от записанного в ходе собрания.
+field-minutes_ended = <b>Окончание</b> Когда оно закончилось на самом деле.
 label-minutes_ended = Окончание
 minutes-time-in-future = Это время ещё не наступило: { $at }. Напишите время ещё раз.
 minutes-date-is-signed = Протокол подписан с датой { $day }, и по ней ссылаются на его решения. Теперь можно исправить время, но не день.
 minutes-will-state-times = Собрание прошло { $day }, { $hours }.
 minutes-will-state-no-times = Собрание прошло { $day }.
-minutes-beginning-unknown = ⚠️ Время начала неизвестно: укажите его, иначе в протоколе его не будет.
+minutes-beginning-unknown = ⚠️ Время начала неизвестно. Нажмите «{ minutes-edit-times }», иначе в протоколе его не будет.
+minutes-times-unknown = ⚠️ Неизвестно, когда собрание на самом деле началось и закончилось. Нажмите «{ minutes-edit-times }», иначе в протоколе будет только дата.
 minutes-beginning-early = ⚠️ Начало записано раньше объявленного: { $at }. Если собрание началось позже, исправьте время.
-minutes-end-unknown = ⚠️ Время окончания неизвестно: укажите его, иначе в протоколе его не будет.
+minutes-end-unknown = ⚠️ Время окончания неизвестно. Нажмите «{ minutes-edit-times }», иначе в протоколе его не будет.
 question-minutes_counters = <b>Кто считал голоса, если не секретарь?</b>
 
     Например: Орлова А. В., Ким Д. С.
@@ -216,7 +223,7 @@ question-minutes_tell = <b>Сообщить участникам о новой �
 label-minutes_tell = Участникам
 minutes-tell-yes = Исправить и сообщить
 minutes-tell-no = Исправить без сообщения
-minutes-edit-times = Время
+minutes-edit-times = Указать время
 minutes-will-issue = Оформить протокол № { $number }?
 minutes-will-reissue = Выпустить редакцию { $edition } протокола № { $number }?
 minutes-will-sign = <b>Подпишет { $chair ->

@@ -11,6 +11,7 @@ from bot.features.absentee.callbacks import (
 )
 from bot.features.announcements.callbacks import KeepNewText, NewAnnouncement
 from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.callbacks import TickAttendance
 from bot.features.ballots.callbacks import ReplaceVote, ShowBallotSubject
 from bot.features.bodies.callbacks import ApplyForce
 from bot.features.home import callbacks as home
@@ -22,7 +23,6 @@ from bot.features.meetings.attendance.callbacks import (
     AddToCounts,
     SaveTicksAsLeft,
     SetGuestPresence,
-    TickAttendance,
 )
 from bot.features.meetings.callbacks import NoteMessage
 from bot.features.meetings.hall.callbacks import (

@@ -10,10 +10,6 @@ NoteLengths = Annotated[str, 23]
 """The lengths of an item's four sections of notes, separated by spaces."""
 
 
-class NewAgendaItem(Callback, tag="itemnew"):
-    meeting_id: int
-
-
 class GoToItem(Callback, tag="itemgo"):
     agenda_item_id: int
     number: int

@@ -29,7 +29,6 @@ from bot.features.ballots.verdict_and_bars import (
 from bot.features.decisions.typed import find_final, lacks_quorum, split_resolutions
 from bot.features.decisions.views import ask_when_decided, record_vote_button
 from bot.features.meetings.agenda import item_buttons, rules, services
-from bot.features.meetings.agenda.callbacks import NewAgendaItem
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
 from bot.features.meetings.agenda.overview import short_agenda
 from bot.features.meetings.attendance.cards import who_came_button
@@ -92,7 +91,7 @@ def current_item_part(request: Request, meeting: Meeting) -> Screen:
     if not services.is_being_minuted(request, meeting):
         return screen()
     if item is None:
-        add = Button(Text("item-new"), NewAgendaItem(meeting.id), row=1)
+        add = Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id), row=1)
         return screen(buttons=[add] if is_runner else [])
     show_item = callbacks.ShowAgendaItem(item.id)
     if meeting.stage(request.now) is not MeetingStage.RUNNING:

@@ -27,7 +27,6 @@ from bot.features.meetings.agenda.callbacks import (
     FinishMeeting,
     GoToItem,
     MarkNoteDecided,
-    NewAgendaItem,
     NoteLengths,
     UndoNote,
 )
@@ -116,7 +115,7 @@ def _describe_adding(request: Request, meeting: Meeting) -> Review:
 
 
 @routes.form(
-    NewAgendaItem,
+    callbacks.NewAgendaItem,
     forms.ITEM_FORM,
     refresh=show_meeting,
     initial=check_may_add,

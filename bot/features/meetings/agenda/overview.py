@@ -12,7 +12,6 @@ from bot.features.assembly.operations.agenda import find_current, list_considere
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import name_meeting
 from bot.features.ballots import status_and_terms
-from bot.features.meetings.agenda.callbacks import NewAgendaItem
 from bot.framework.dates import clock_time
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.files import file_table
@@ -46,7 +45,7 @@ def agenda_screen(request: Request, meeting: Meeting, downloads: Table[Row] | No
     items = request.store.agenda.list_for(meeting.id)
     link = None
     if runs_meeting(request, meeting) and not meeting.cancel_reason:
-        link = Button(Text("item-new"), NewAgendaItem(meeting.id))
+        link = Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id))
     elif meeting.stage(request.now) is MeetingStage.BEFORE:
         link = Button(Text("meeting-calendar-add"), GetGeneratedFile.of(meeting, CALENDAR_DOWNLOAD))
     back = Button(

@@ -53,10 +53,6 @@ class CheckInAll(Callback, tag="attall"):
     who: Arrivals
 
 
-class TickAttendance(Callback, tag="atttick"):
-    meeting_id: int
-
-
 class SaveTicksAsLeft(Callback, tag="attleft"):
     """Save the user's open form of ticks, with those whom she has unticked as having left."""
 

@@ -33,7 +33,6 @@ from bot.features.meetings.attendance.callbacks import (
     ShowProjectorLink,
     ShowRsvpFor,
     ShowSeat,
-    TickAttendance,
 )
 from bot.features.meetings.attendance.cards import for_one_of_several
 from bot.features.meetings.attendance.check_in import check_in_screen, mark_toast, matches_screen
@@ -317,7 +316,9 @@ def default_ticks(request: Request, meeting: Meeting) -> Answers:
     }
 
 
-@routes.form(TickAttendance, forms.TICKS_FORM, refresh=show_attendance, initial=default_ticks)
+@routes.form(
+    callbacks.TickAttendance, forms.TICKS_FORM, refresh=show_attendance, initial=default_ticks
+)
 def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen:
     return _save_ticks(request, meeting, answers, have_left=False)
 

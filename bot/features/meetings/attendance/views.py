@@ -25,7 +25,6 @@ from bot.features.meetings.attendance.callbacks import (
     RecordRsvp,
     SetPresence,
     ShowSeat,
-    TickAttendance,
 )
 from bot.features.meetings.attendance.labels import (
     PRESENCE_LABELS,
@@ -357,7 +356,7 @@ def sheet_button(meeting: Meeting) -> Button:
 
 
 def tick_off_button(meeting: Meeting) -> Button:
-    return Button(Text("attendance-tick"), TickAttendance(meeting.id))
+    return Button(Text("attendance-tick"), callbacks.TickAttendance(meeting.id))
 
 
 def _has_check_in_callout(meeting: Meeting, seats: Sequence[Seat]) -> bool:

@@ -13,8 +13,11 @@ from bot.features.decisions.views import ask_when_decided, typed_resolution_rows
 from bot.features.meetings.agenda.item_buttons import add_vote_button
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
 from bot.features.meetings.hall import views
+from bot.features.meetings.hall.handlers import show_hands
+from bot.features.meetings.hall.hands_page import draft_hands_page
 from bot.features.meetings.hall.state import load_hall
-from bot.features.minutes.draft import print_item
+from bot.features.minutes.draft import is_typed_up_on_page, print_item
+from bot.features.minutes.page import minutes_screen
 from bot.features.minutes.summary import MAX_REFERENCE_CHARS, excerpt, show_reference
 from bot.framework.permissions import Permission
 from bot.framework.records import access
@@ -66,15 +69,36 @@ def show_draft_item(request: Request, agenda_item: AgendaItem) -> Screen:
     return replace(section, text_input=note)
 
 
+@routes.page(callbacks.ShowDraftHands)
+def show_draft_hands(request: Request, ballot: Ballot, is_correction: int) -> Screen:
+    """Show a ballot's hands until there are none to mark, and then the draft again."""
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if not is_typed_up_on_page(request, meeting) or ballot.is_final_or_cancelled:
+        return show_hands(request, ballot)
+    hall = load_hall(request, meeting, ballot)
+    if not hall.has_table or (ballot.verdict and not is_correction):
+        return minutes_screen(request, meeting)
+    source = callbacks.ShowDraftHands(ballot.id, is_correction)
+    return replace(draft_hands_page(request, hall), source=source)
+
+
 def _ask_for_votes(request: Request, state: ItemState, ballot: Ballot) -> Callout:
     """Return a ballot that has no count, and so is not printed, with the ways to give it one."""
     hall = load_hall(request, state.meeting, ballot)
     buttons = [step.demoted() for step in views.list_steps(request, hall)]
     if hall.has_table:
-        buttons.append(Button(Text("hall-mark-hands"), callbacks.ShowHands(ballot.id)))
+        buttons.append(Button(Text("hall-mark-hands"), callbacks.ShowDraftHands(ballot.id, 0)))
     title = Text("hall-is-open") if ballot.is_open else Text("hall-is-prepared")
     hints = lines(*views.list_hints(hall))
     return Callout("warning", title, show_question(ballot.question), hints, buttons)
+
+
+def _list_corrections(ballot: Ballot) -> list[Button]:
+    buttons = list_correction_buttons(ballot)
+    if ballot.paper_count:
+        return buttons
+    hands = callbacks.ShowDraftHands(ballot.id, 1)
+    return [replace(button, callback=hands) for button in buttons]
 
 
 def _list_buttons(state: ItemState) -> list[Button]:
@@ -93,7 +117,7 @@ def _list_buttons(state: ItemState) -> list[Button]:
     buttons.append(Button(Text("item-actions-add"), callbacks.NewActionItems(item.id)))
 
     for ballot in state.ballots:
-        for correct in list_correction_buttons(ballot):
+        for correct in _list_corrections(ballot):
             if len(state.ballots) == 1:
                 buttons.append(correct)
             else:

@@ -15,7 +15,12 @@ from bot.features.ballots.verdict_and_bars import has_threshold, worded_result
 from bot.features.meetings.agenda import cards
 from bot.features.meetings.agenda.item_state import load_item_state
 from bot.features.meetings.hall import rules, views
-from bot.features.meetings.hall.callbacks import AskForHands, EnterHand, EnterOtherHands
+from bot.features.meetings.hall.callbacks import (
+    AskForHands,
+    EnterHand,
+    EnterOtherHands,
+    NewAmendment,
+)
 from bot.features.meetings.hall.rules import ABSENT, UNMARKED
 from bot.features.meetings.hall.state import Hall
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -29,6 +34,7 @@ from bot.framework.screen import (
     Column,
     Figure,
     Figures,
+    Heading,
     Look,
     Row,
     Screen,
@@ -37,6 +43,7 @@ from bot.framework.screen import (
     Table,
     Text,
     lines,
+    screen,
 )
 
 _COLUMNS = (Column(Text("hall-column-name")), Column(Text("hall-column-vote")))
@@ -83,6 +90,33 @@ def hall_page(request: Request, hall: Hall, mark: str = "") -> Screen:
     # Here "Edit" means the motion, so the item's own is left to its page.
     of_item = (EditRecord.of(state.item), RemoveRecord.of(state.item))
     return page.keep_buttons(lambda button: button.callback not in of_item)
+
+
+def draft_hands_page(request: Request, hall: Hall) -> Screen:
+    """Return only the motion and the hands of those present, as a step of the draft minutes."""
+    ballot = hall.ballot
+    item = request.store.agenda.get(ballot.agenda_item_id)
+    to_draft = callbacks.ShowMinutes(ballot.meeting_id)
+    card = callbacks.ShowBallot(ballot.id)
+    motion = _motion(request, hall)
+    leading_away = (card, NewAmendment(ballot.id))
+    steps = [button for button in motion.buttons if button.callback not in leading_away]
+    if ballot.verdict:
+        steps.append(Button(Text("hall-to-draft"), to_draft).as_primary())
+
+    numbers = {}
+    blocks: list[Block] = [replace(motion, buttons=steps)]
+    if _shows_tallies(hall):
+        numbers = views.number_long_options(request, ballot)
+        blocks.append(_tallies(hall, numbers))
+    blocks += [_bulk_menu(hall), replace(_hands_table(hall, numbers, ""), filters=())]
+    page = screen(
+        Heading(Text.of("as-is", text=f"{item.number}. {item.title}")),
+        *blocks,
+        buttons=[Button(Text("minutes-draft"), to_draft).as_back()],
+    )
+    replaced = [callbacks.ShowHands(ballot.id), callbacks.ShowAgendaItem(item.id), card]
+    return replace(page, replaces=replaced)
 
 
 def _list_head_buttons(hall: Hall, item_page: Screen) -> tuple[Button, ...]:

@@ -14,7 +14,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting, Verdict
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.bodies import services as bodies
-from bot.features.meetings.attendance.callbacks import Arrivals, CheckInAll, TickAttendance
+from bot.features.meetings.attendance.callbacks import Arrivals, CheckInAll
 from bot.features.meetings.attendance.seats import count_quorum
 from bot.features.people import callbacks as people_callbacks
 from bot.features.people.models import OrganisationStatus
@@ -363,7 +363,7 @@ async def test_member_that_was_entered_late_is_on_the_roll_only_while_ticked(clu
     await change_members_on_12_march(cluster)
     await call_meeting(cluster, when="5 марта 2026 10:00")
     for voter_ids in ({1, 2, 3, 4}, {1, 2, 3}):
-        await press(cluster, ORGANISER, TickAttendance(1))
+        await press(cluster, ORGANISER, callbacks.TickAttendance(1))
         await cluster.presses(ORGANISER, NAMES[3])
         is_ticked = ru("pick-none") not in cluster.labels(ORGANISER)
         await cluster.presses(ORGANISER, ru("form-complete" if is_ticked else "pick-none"))

@@ -12,7 +12,6 @@ from bot.features.assembly.models import Meeting, Verdict
 from bot.features.assembly.operations.halls import list_missing_ids
 from bot.features.bodies import services as bodies
 from bot.features.meetings.agenda.callbacks import FinishMeeting
-from bot.features.meetings.attendance.callbacks import TickAttendance
 from bot.features.minutes.forms import ISSUE_FORM
 from bot.features.people.callbacks import MergeOrganisations
 from bot.features.people.models import OrganisationStatus
@@ -70,7 +69,7 @@ async def edit_resolutions(world: World, meeting: Meeting, *lines: str) -> None:
 
 
 async def tick(world: World, meeting: Meeting, *numbers: int) -> None:
-    await press(world, ORGANISER, TickAttendance(meeting.id))
+    await press(world, ORGANISER, callbacks.TickAttendance(meeting.id))
     await world.presses(ORGANISER, *map(name_of, numbers), ru("form-complete"))
 
 

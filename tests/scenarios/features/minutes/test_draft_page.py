@@ -8,7 +8,7 @@ import pytest
 
 from bot.features.assembly.models import Meeting
 from tests.support.labels import has_text, ru
-from tests.support.samples.minutes import CHAIR, add_members, hold_meeting, name_of
+from tests.support.samples.minutes import CHAIR, NAMES, add_members, hold_meeting, name_of
 from tests.support.snapshots import cached_step
 from tests.support.steps.agenda import open_item
 from tests.support.steps.minutes import read_minutes
@@ -132,8 +132,57 @@ async def test_more_votes_than_voters_are_not_offered(secretary: Secretary):
 
     assert "только 7" in await secretary.presses("typed-record-vote")
     assert secretary.is_on_draft
+    assert secretary.page.button(ru("hall-mark-hands"))
+
+
+async def test_title_block_reads_as_the_word_file(
+    world: World, meeting: Meeting, secretary: Secretary
+):
+    await secretary.presses("minutes-draft-edit")
+    shown = " ".join((await secretary.page.saves(meeting_place="Технопарк, зал 2")).split())
+
+    assert secretary.is_on_draft
+    paper = await read_minutes(world, meeting)
+    opening = paper[: paper.index(ru("minutes-doc-agenda"))]
+    assert "Место\tТехнопарк, зал 2" in opening
+    for line in opening:
+        assert " ".join(line.split()).replace(" (приложение)", "") in shown
+    assert f"{name_of(7)} {NAMES[6]}" in shown
+    assert NAMES[7] not in shown
+    assert f"{ru('minutes-doc-when')} {ru('minutes-draft-asked-at-issue')}" in shown
+
+
+async def test_item_is_added_on_the_draft(secretary: Secretary):
+    await secretary.presses("item-new")
+    await secretary.presses("form-cancel")
+    assert secretary.is_on_draft
+
+    await secretary.presses("item-new")
+    assert "5. О взносах" in await secretary.fills(item_title="О взносах")
+    assert secretary.is_on_draft
+
+
+async def test_attendance_returns_to_the_draft(secretary: Secretary):
+    await secretary.presses("item-check-in")
+    await secretary.page.fills()
+
+    assert secretary.is_on_draft
+
+
+async def test_hands_marked_one_by_one_return_to_the_draft(secretary: Secretary):
+    await secretary.notes("Решили: утвердить отчёт")
+    await secretary.presses("typed-record-vote")
     await secretary.presses("hall-mark-hands")
-    assert secretary.page.url.endswith("/ballots/1/hands")
+    await secretary.presses("hall-segment-against")
+    assert not secretary.is_on_draft
+
+    assert "«за» — 6" in await secretary.page.presses(ru("hall-others-for", count=6))
+    assert secretary.is_on_draft
+
+    await secretary.presses("ballot-correct-count")
+    await secretary.presses("hall-segment-abstain")
+    assert "«воздержались» — 1" in await secretary.presses("hall-to-draft")
+    assert secretary.is_on_draft
 
 
 @pytest.mark.parametrize("button", ["minutes-issue", "item-check-in"])

@@ -28,10 +28,17 @@ from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
 from tests.support.steps.meetings import call_meeting, edit_meeting
-from tests.support.steps.minutes import issue_minutes, read_minutes, review_minutes, sign_minutes
+from tests.support.steps.minutes import (
+    issue_minutes,
+    person_id,
+    read_minutes,
+    review_minutes,
+    sign_minutes,
+)
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 
@@ -300,3 +307,22 @@ async def test_hall_vote_that_is_entered_later_has_the_day_of_its_meeting(world:
     card = await press(world, CHAIR, callbacks.ShowBallot(ballot.id))
 
     assert "Голосование завершено 2 марта" in card
+
+
+async def test_review_on_a_page_leads_to_the_unknown_times(world: World) -> None:
+    meeting = await plan(world, at(3, "10:30"))
+    world.clock.tick(days=1)
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens(f"/minutes/{meeting.id}")
+    await page.presses(ru("minutes-issue"))
+    chair = str(await person_id(world, samples.CHAIR))
+    review = await page.fills(minutes_chair=chair)
+    assert ru("minutes-times-unknown") in review
+    assert "10:30" not in review
+
+    await page.presses(ru("minutes-edit-times"))
+    review = await page.fills(minutes_began="10:41", minutes_ended="12:05")
+    assert "10:41–12:05" in review
+    await page.presses(ru("form-send-minutes_issue"))
+
+    assert (await read_facts(world, meeting))["Время"] == "10:41–12:05 (НСК)"

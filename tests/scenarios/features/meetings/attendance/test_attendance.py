@@ -9,6 +9,7 @@ from io import BytesIO
 import docx
 import pytest
 
+from bot.features.assembly.callbacks import TickAttendance
 from bot.features.assembly.models import Meeting, Presence, Rsvp, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.meetings.attendance.callbacks import (
@@ -17,7 +18,6 @@ from bot.features.meetings.attendance.callbacks import (
     CheckInAll,
     RecordRsvp,
     ShowSeat,
-    TickAttendance,
 )
 from bot.features.meetings.hall.callbacks import PutToVote
 from bot.features.people.models import ListingRole

@@ -14,7 +14,6 @@ from bot.features.meetings.attendance.callbacks import (
     Arrivals,
     CheckInAll,
     SetPresence,
-    TickAttendance,
 )
 from bot.features.meetings.hall.callbacks import (
     EnterHand,
@@ -424,7 +423,7 @@ async def test_unticking_in_the_form_asks_too_and_keeps_its_new_ticks(
         question = await browser.fills(attendance_ticks=ticks)
         receipt = await browser.presses(ru("attendance-left-early"))
     else:
-        await press_forged(cluster, ORGANISER, TickAttendance(meeting.id))
+        await press_forged(cluster, ORGANISER, callbacks.TickAttendance(meeting.id))
         question = await cluster.presses(
             ORGANISER, *map(name_of, (6, 7, 8, 9)), ru("form-complete")
         )
