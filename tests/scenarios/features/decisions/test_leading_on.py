@@ -135,7 +135,7 @@ async def test_a_scan_reaches_an_observer_and_offers_its_uploader_the_milestone(
 
     await page.presses(MARK)
     await page.fills(completed_milestone="1")
-    await page.presses(CONFIRM)
+    await page.presses(DONE_TODAY)
     assert await cluster.rows("SELECT state FROM action_items WHERE id = 1") == [("done",)]
     await cluster.settle()
     assert "протокол.pdf" in file_names(cluster, OBSERVER)
