@@ -60,6 +60,7 @@ def list_blocks(request: Request, meeting: Meeting, content: Content) -> list[Bl
     check_in = None
     if meeting.stage(request.now) is not MeetingStage.BEFORE:
         check_in = Button(Text("item-check-in"), callbacks.TickAttendance(meeting.id))
+    agenda = [_to_text(line) for line in document.list_agenda()] or [Text("minutes-draft-no-items")]
     add_item = Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id))
     return [
         Heading(Text("minutes-draft-opening"), link=edit),
@@ -68,7 +69,7 @@ def list_blocks(request: Request, meeting: Meeting, content: Content) -> list[Bl
         Heading(Text("minutes-draft-present"), link=check_in),
         *_to_page(document.list_turnout(appendix_count=0)),
         Heading(Text("label-meeting_agenda"), link=add_item),
-        lines(*map(_to_text, document.list_agenda())) or Text("minutes-draft-no-items"),
+        lines(*agenda),
         *(_item_section(section.item, ballots) for section in content.sections),
         *_to_page(document.list_ending()),
         Aside(_list_present(document)),
