@@ -136,7 +136,7 @@ body-election = Election result
 ballot-subject-body = Members
 ballot-is-election = Only the winners will be members.
 ballot-is-election-round = Only the winners of all rounds will be members.
-ballot-is-by-election = By-election: the winners will join the present members.
+ballot-is-by-election = By-election: winners join the present members.
 body-is-dissolved = “{ $name }” is dissolved.
 body-assembly-not-elected = The general assembly is not elected: every participant belongs to it.
 

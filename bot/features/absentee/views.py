@@ -109,25 +109,23 @@ def _numbered_question(number: int, ballot: Ballot) -> Text:
 def _describe_questions(context: Context, vote: AbsenteeVote) -> list[Block | None]:
     """Return each of several questions, with its options and those who are left out of it."""
     blocks: list[Block | None] = []
-    common_terms = find_common_terms(context, vote)
     for number, ballot in enumerate(vote.ballots, 1):
         words = _numbered_question(number, ballot)
         if ballot.cancel_reason:
             blocks.append(words)
             continue
-        details = status_and_terms.list_notes(context, ballot)
+        if ballot.is_election and ballot.subject_resolution:  # ready-made, and in its details
+            details = status_and_terms.list_rule_notes(context, ballot)
+        else:
+            details = status_and_terms.list_notes(context, ballot)
         if any(option.hint for option in ballot.options):
             details += [status_and_terms.option_line(option) for option in ballot.options]
         elif ballot.options:
             details.append(Text.of("absentee-options", options=show_titles(ballot.options)))
         if ballot.is_secret:
             details.append(Text("absentee-is-secret"))
-        own_terms = None
-        if common_terms is None:
-            own_terms = status_and_terms.terms_note(context, ballot)
         left_out = status_and_terms.left_out_line(context, vote, ballot)
-        blocks.append(lines(words, *details, own_terms, left_out))
-    blocks.append(common_terms)
+        blocks.append(lines(words, *details, left_out))
     return blocks
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.rules import is_unsettled, may_have_next_round
@@ -99,9 +98,7 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     else:
         roll = question_heading.describe_roll(request, meeting, ballot)
         blocks = question_heading.list_blocks(request, meeting, ballot, roll)
-        part = screen(
-            *blocks, question_heading.resolutions_part(ballot), question_heading.option_list(ballot)
-        )
+        part = screen(*blocks, question_heading.option_list(ballot))
 
     dissent_buttons = []
     if not ballot.cancel_reason:
@@ -121,7 +118,10 @@ def build_page(request: Request, meeting: Meeting, ballot: Ballot, record_part: 
     )
 
     buttons = [*_list_staff_buttons(request, meeting, ballot, box), *record_part.buttons]
-    buttons += [details_button(ballot), *dissent_buttons, *part.buttons]
+    buttons.append(details_button(ballot))
+    if request.is_in_chat or not ballot.is_open:  # an open ballot's page has them in the details
+        buttons += dissent_buttons
+    buttons += part.buttons
     if request.is_in_chat:
         page = page.for_chat()
         buttons = _fix_rows(request, meeting, ballot, buttons, dissent_buttons)
@@ -146,7 +146,7 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
         heading = replace(heading, meta=[])
     elif ballot.closed_at:
         day = ballots.decision_date(request, ballot)
-        status = _closed_status(request, ballot, day)
+        status = Status(Text.of("absentee-state-closed", at=dates.short_day(request, day)))
         in_chat = joined(
             Text.of("ballot-closed-on", day=day), load_named_body(request, meeting).name
         )
@@ -156,12 +156,6 @@ def _heading(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox)
     return replace(
         heading, status=replace(status, text=by_channel(chat=in_chat, elsewhere=status.text))
     )
-
-
-def _closed_status(request: Request, ballot: Ballot, day: date) -> Status:
-    if status_and_terms.status(ballot).tone == "warning":
-        return Status(Text("absentee-state-unsigned"), "warning")
-    return Status(Text.of("absentee-state-closed", at=dates.short_day(request, day)))
 
 
 def _describe_own_vote(request: Request, ballot: Ballot, box: BallotBox) -> Meta:
@@ -204,7 +198,10 @@ def _materials(request: Request, meeting: Meeting, ballot: Ballot) -> Table[Row]
     """List what helps to decide: the ballot's subject, the legal forms, and a vote's files."""
     rows = []
     if not request.is_in_chat:  # a chat has buttons for these
-        for button in material_buttons(request, ballot):
+        buttons = material_buttons(request, ballot)
+        if not ballot.verdict:
+            buttons += question_heading.list_resolutions_links(ballot)
+        for button in buttons:
             rows.append(Row(button.label, link=button.callback, lead=Icon.FILE))
     if meeting.is_remote and meeting.files:
         files = file_table(request, meeting)

@@ -143,7 +143,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         _rules_aside(ballot, eligible, body),
     ]
     if draft := status_and_terms.find_draft_resolution(ballot):
-        blocks.append(ChatOnly(Text.of("ballot-resolution", text=draft)))
+        blocks.append(Text.of("ballot-resolution", text=draft))
     if meeting.is_remote and meeting.files:  # on the card, their numbers would look like options
         blocks.append(ChatOnly(file_table(request, meeting)))
     if ballot.verdict:
@@ -160,9 +160,9 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     if ballot.verdict and voted:
         code_input = TextInput(source, Text("ballot-code-field"))
     buttons = _list_buttons(ballot)
-    if ballot.is_open:  # in a chat, the card has no room for them
+    if ballot.is_open:  # the card is kept short
         box = load_own_box(request, ballot)
-        buttons += [button.chat_only() for button in dissent_buttons(request, ballot, box)]
+        buttons += dissent_buttons(request, ballot, box)
     if access.may_see_history(request, ballot):  # its page may have that of its absentee vote
         buttons.append(Button(Text("record-history"), ShowHistory.of(ballot)).as_rare())
     buttons.append(back)

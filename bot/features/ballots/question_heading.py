@@ -31,6 +31,7 @@ from bot.framework.request import Context
 from bot.framework.screen import (
     Aside,
     Block,
+    Button,
     Callout,
     ChatOnly,
     Deadline,
@@ -176,15 +177,13 @@ def list_blocks(
 
 
 def _quote_resolution(ballot: Ballot) -> Block | None:
-    """Quote what a choice will resolve. A chat has an election's ready-made words in "Details"."""
+    """Quote what a choice will resolve. An election's ready-made words are in "Details"."""
     caption = Text("ballot-draft")
     draft = status_and_terms.find_draft_resolution(ballot)
     words = draft or status_and_terms.find_common_resolution(ballot)
-    if words is None:
+    if words is None or (ballot.is_election and ballot.subject_resolution):
         return None
     on_page = NotInChat(Callout("neutral", caption, quote=words))
-    if ballot.is_election and ballot.subject_resolution:
-        return on_page
     return Group(ChatOnly(Text.of("ballot-captioned", caption=caption, text=words)), on_page)
 
 
@@ -210,12 +209,11 @@ def _find_gist(ballot: Ballot) -> Text | None:
     return Text("ballot-resolutions-intro")
 
 
-def resolutions_part(ballot: Ballot) -> Block | None:
-    """Lead from a page or an email to the options' own resolutions."""
-    gist = _find_gist(ballot)
-    if gist is None:
-        return None
-    return NotInChat(Heading(Text("ballot-draft"), link=resolutions_button(ballot)), gist)
+def list_resolutions_links(ballot: Ballot) -> list[Button]:
+    """Lead from a page or an email to the options' own resolutions, if they have any."""
+    if _find_gist(ballot) is None:
+        return []
+    return [resolutions_button(ballot).not_in_chat()]
 
 
 def always_states_rules(meeting: Meeting, ballot: Ballot) -> bool:
@@ -281,7 +279,7 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
     links. A link is logged, which would expose a secret choice, and cannot carry earlier marks.
     """
     roll = describe_roll(context, meeting, ballot)
-    blocks = [*list_blocks(context, meeting, ballot, roll), resolutions_part(ballot)]
+    blocks = list_blocks(context, meeting, ballot, roll)
     buttons = reading_row(context, meeting, ballot)
     panel = choice_panel(meeting, ballot)
     if not ballot.is_open_electronically:
@@ -294,7 +292,8 @@ def notice_part(context: Context, meeting: Meeting, ballot: Ballot) -> Screen:
         buttons.append(confirm_button(ballot, 0, "").chat_only())
 
     buttons += [link.not_in_chat() for link in material_buttons(context, ballot)]
-    return screen(*blocks, NotInChat(Aside(roll.terms), Aside(roll.changes)), buttons=buttons)
+    buttons += list_resolutions_links(ballot)
+    return screen(*blocks, NotInChat(Aside(roll.changes)), buttons=buttons)
 
 
 def resolutions_screen(ballot: Ballot) -> Screen:

@@ -124,7 +124,7 @@ def _choices_part(
     if not takes_one_press(ballot):
         buttons.append(confirm_button(ballot, voter.organisation_id, chosen).chat_only())
 
-    blocks.append(question_heading.resolutions_part(ballot))
+    buttons += question_heading.list_resolutions_links(ballot)
     if voter.is_entered and voter.has_voted:
         take_back = TakeBackVote(ballot.id, voter.organisation_id)
         buttons.append(Button(Text("ballot-take-back"), take_back, row=4).as_destructive())

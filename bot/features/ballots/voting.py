@@ -291,6 +291,8 @@ def _show_saved_vote(
     voter = get_voter(request, ballot, box, acting_for.organisation_id)
     if not request.is_in_chat:
         steps = list_next_steps(request, meeting, ballot, box, voter)
+        if ballot.is_secret and meeting.is_remote and len(request.list_own_ids()) == 1:
+            steps = []  # the page under the receipt leads to the next question
         status = _receipt_screen(ballot, receipt).prepend_buttons(*steps)
         return replace(status, kind=ReplyKind.RECEIPT, has_secret=ballot.is_secret)
 

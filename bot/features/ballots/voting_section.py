@@ -9,6 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Vote, VoteSource, filter_open
 from bot.features.assembly.operations import votes
+from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import covering_text, sentences
 from bot.features.ballots import question_heading, status_and_terms
 from bot.features.ballots.callbacks import Choose, ReplaceVote
@@ -70,11 +71,14 @@ def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotB
     blocks = question_heading.list_blocks(request, meeting, ballot, roll)
     notes = [voter_line(request, ballot, voter) for voter in voters] + missing_notes
     buttons = []
+    next_question = None
+    if len(voters) == 1 and voters[0].has_voted and meeting.is_remote and is_taking_votes:
+        next_question = _offer_next_question(request, meeting, voters[0])
     if is_by_link and able_voters:
         blocks += _blocks_for_link(meeting, ballot)
     elif len(voters) == len(able_voters) == 1:
         panel = answered_panel(request, meeting, ballot, voters[0])
-        blocks.append(NotInChat(panel, lines(*missing_notes)))
+        blocks.append(NotInChat(panel, lines(*missing_notes), next_question))
         blocks.append(ChatOnly(question_heading.option_list(ballot), lines(*notes)))
         go_vote = Choose(ballot.id, voters[0].organisation_id, "")
         buttons.append(Button(Text("ballot-go-vote"), go_vote).as_option().chat_only())
@@ -83,13 +87,12 @@ def voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: BallotB
         blocks.append(question_heading.option_list(ballot))
         blocks.append(Options(Text("ballot-for-whom"), names, note=lines(*notes)))
     else:
-        blocks.append(_state_callout(ballot, notes, is_taking_votes=is_taking_votes))
-        blocks.append(question_heading.option_list(ballot))
-    if len(voters) == 1 and voters[0].has_voted and meeting.is_remote and is_taking_votes:
-        blocks.append(NotInChat(_offer_next_question(request, meeting, voters[0])))
+        is_cast = ballot.is_secret and any(voter.has_voted for voter in voters)
+        state = _state_callout(ballot, notes, is_taking_votes=is_taking_votes, is_cast=is_cast)
+        blocks.append(state)
+        blocks += [NotInChat(next_question), question_heading.option_list(ballot)]
     if meeting.is_remote:  # below the options, which a phone then shows on its first screen
         blocks.append(NotInChat(covering_text(meeting)))
-    blocks.append(question_heading.resolutions_part(ballot))
     return screen(*blocks, *_describe_turnout(request, meeting, ballot, roll), buttons=buttons)
 
 
@@ -101,12 +104,7 @@ def _blocks_for_link(meeting: Meeting, ballot: Ballot) -> list[Block | None]:
     if takes_one_press(ballot):
         return [choice_panel(meeting, ballot)]
     go_vote = Button(Text("ballot-go-vote"), Choose(ballot.id, 0, "")).as_primary()
-    invitation = Callout(
-        "active",
-        Text("ballot-your-vote"),
-        text=status_and_terms.publicity_text(ballot),
-        buttons=[go_vote],
-    )
+    invitation = Callout("active", Text("ballot-your-vote"), buttons=[go_vote])
     return [question_heading.option_list(ballot), invitation]
 
 
@@ -172,12 +170,16 @@ def _describe_receipt(request: Request, ballot: Ballot, vote: Vote, name: str) -
     )
 
 
-def _state_callout(ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bool) -> Block:
+def _state_callout(
+    ballot: Ballot, notes: Sequence[Text], *, is_taking_votes: bool, is_cast: bool
+) -> Block:
     """Tell a reader who has nothing to press how the voting stands. `notes` are about their own."""
     if ballot.is_on_paper:
         return Callout("active", Text("ballot-on-paper"), text=lines(*notes))
     if not is_taking_votes:
         return Callout("neutral", Text("ballot-awaits-count"), text=lines(*notes))
+    if len(notes) == 1 and is_cast:
+        return Callout("good", notes[0])
     if notes:
         return Callout("neutral", Text("ballot-your-vote"), text=lines(*notes))
     return NotInChat(
@@ -208,7 +210,10 @@ def _describe_turnout(
     if ballot.is_on_paper:
         return [NotInChat(Aside(caption, roll.terms))]
     figure = turnout_figure(request, meeting, ballot)
-    return [NotInChat(Aside(caption, Figures([figure]))), turnout_in_chat(figure)]
+    on_page = figure
+    if not runs_meeting(request, meeting):  # a member finds the rules in the details
+        on_page = replace(figure, note=None)
+    return [NotInChat(Aside(caption, Figures([on_page]))), turnout_in_chat(figure)]
 
 
 def turnout_in_chat(figure: Figure) -> Block:

@@ -15,6 +15,7 @@ from bot.framework.screen import (
     Avatar,
     Block,
     Button,
+    ChatOnly,
     Heading,
     Look,
     Row,
@@ -98,7 +99,7 @@ def discussion_screen(request: Request, ballot: Ballot) -> Screen:
     if obstacle:
         blocks.append(refusal_text(obstacle))
     elif not comments:
-        blocks.append(Text("discussion-is-empty"))
+        blocks.append(ChatOnly(Text("discussion-is-empty")))
 
     buttons: list[Button | None] = []
     field = None

@@ -32,11 +32,11 @@ ballot-single-option = The proposal is <b>{ $option }</b>
 ballot-corrected = <i>Editorial correction: { $text }</i>
 ballot-procedural = <i>Procedure, not a decision.</i>
 ballot-is-advisory = The result is only a recommendation: it does not bind the members.
-ballot-seats = There { $seats ->
-        [one] is { $seats } seat
-       *[other] are { $seats } seats
+ballot-seats = { $seats ->
+        [one] { $seats } seat
+       *[other] { $seats } seats
     } to fill.
-ballot-seats-in-body = This is an election to “{ $body }”, for { $seats ->
+ballot-seats-in-body = Election to “{ $body }”: { $seats ->
         [one] { $seats } seat
        *[other] { $seats } seats
     }.
@@ -94,8 +94,8 @@ ballot-seat-count = { $seats } { $seats ->
     }
 ballot-closed-on = Voting closed on { $day }
 ballot-turnout = { $voted } of { $total } have voted
-ballot-meta-open = Votes will be published by name
-ballot-meta-secret = The ballot is secret, and shows only who took part
+ballot-meta-open = Votes published by name
+ballot-meta-secret = Secret: only participation is shown
 ballot-meta-paper = Secret ballot on paper
 ballot-meta-own-vote = Your vote was “{ $choice }”
 ballot-cancelled-title = This ballot was cancelled
@@ -108,7 +108,7 @@ ballot-hand-totals = Counted by a show of hands, without names.
 ballot-on-paper = Ballot papers are handed out in the hall
 ballot-awaits-votes = The representatives are voting
 ballot-awaits-count = Voting is over, and the count is still to come
-ballot-progress = Progress
+ballot-progress = Turnout
 ballot-voted = Voted
 ballot-of-organisations = of { $count ->
         [one] { $count } organisation
@@ -184,10 +184,10 @@ ballot-keep-code = Keep the code of your secret vote
 ballot-secret-code = <code>{ $code }</code>
 
     Use it to find your vote in the results. We cannot show it a second time.
-ballot-how-to-vote = A vote counts once the website confirms it, and can be changed until voting closes.
-ballot-how-to-vote-secret = Choose and confirm. A secret vote cannot be changed.
-ballot-how-to-mark = Mark up to { $most } and confirm. A second press removes a mark.
-ballot-how-to-rank = Press the options in order, the best first, and confirm. A second press removes an option. Those that you leave out share the last place.
+ballot-how-to-vote = You can change it until voting closes.
+ballot-how-to-vote-secret = Choose, then confirm.
+ballot-how-to-mark = Mark up to { $most } and confirm.
+ballot-how-to-rank = Press in order, best first, and confirm. Those left out come last.
 ballot-chosen = You chose: { $choice }
 ballot-confirm-open = <b>Your vote is not cast</b> until you confirm it.
 ballot-confirm-change = <b>The earlier vote stands</b> until you confirm this one.
@@ -196,14 +196,14 @@ ballot-panel-receipt = <b>{ $source ->
         [entered] Vote entered by an organiser
         [hand] Vote taken by a show of hands
        *[other] Vote recorded
-    }</b> on { $day } at { $time }: { $choice }. Vote code <code>{ $code }</code>
+    }</b> { $day }, { $time }: { $choice }. Code <code>{ $code }</code>
 ballot-confirm = Confirm the vote
 ballot-receipt = Vote recorded: { $name } — <b>{ $choice }</b>.
     “{ $question }”, vote code <code>{ $code }</code>
 ballot-receipt-entered = Vote entered: { $name } — <b>{ $choice }</b>.
     “{ $question }”, vote code <code>{ $code }</code>
 ballot-receipt-secret = Vote recorded: { $name }, “{ $question }”.
-    The vote code <code>{ $code }</code> is shown only once. Use it to find your vote in the results.
+    Keep code <code>{ $code }</code>, shown only once, to check your vote.
 ballot-secret-counted = The ballot is secret: your vote counts, but its code cannot be shown again.
 ballot-not-own-listed_late = Your vote counts, with a note that you became a representative after voting began.
 ballot-not-own-expired_power = Your vote counts, with a note that your power of attorney has expired. Please give the organisers a new one.

@@ -118,9 +118,10 @@ async def test_no_button_stands_between_a_ballots_title_and_its_options(world: W
     anna = await telegram_user_browser(world, users.APPLICANT)
     await anna.opens(f"/ballots/{vote.ballots[0].id}")
     above, _, below = anna.html.partition('<section class="options')
-    for label in (ru("ballot-details"), ru("dissent-button")):
-        assert label not in above
-        assert label in below
+    assert ru("ballot-details") not in above
+    assert ru("ballot-details") in below
+    assert ru("dissent-button") not in above
+    assert ru("dissent-button") in await anna.presses(ru("ballot-details"))
 
 
 async def test_the_footers_link_to_ones_data_opens_a_page_and_saves_nothing(world: World) -> None:

@@ -177,15 +177,12 @@ async def test_reworded_question_and_title_are_the_same_for_everybody(cluster: W
     assert cluster.labels(ANNA)[:2] == ["Фонд развития", en("guide-option-association")]
 
 
-async def test_page_has_each_hint_inside_its_button_and_the_resolution_above(cluster: World):
+async def test_page_has_each_hint_inside_its_button_and_leads_to_the_resolutions(cluster: World):
     [ballot] = (await send_legal_forms(cluster)).ballots
     member = await PageClient.connect(cluster, ANNA)
     await member.send(callbacks.ShowBallot(ballot.id))
 
     assert f'Фонд <small class="hint">{ru("guide-hint-fund")}</small>' in member.page.html
-    assert member.text.index(ru("guide-resolution-gist-or-existing")) > member.text.index(
-        ru("guide-hint-ano")
-    )
     assert ru("guide-resolution-fund") in await member.page.presses(ru("ballot-resolutions"))
 
 

@@ -188,13 +188,13 @@ async def test_a_page_has_the_receipt_once_and_leads_to_the_next_question(cluste
     first = await assembly.add_ballot(cluster, meeting, "Первый вопрос", item=1)
     await assembly.add_ballot(cluster, meeting, "Второй вопрос", item=2)
     page = await telegram_user_browser(cluster, FIRST)
-    assert "Для кворума нужны ещё 2 голоса" in await page.opens(f"/ballots/{first.id}")
+    assert "Проголосовали 0 из" in await page.opens(f"/ballots/{first.id}")
 
     shown = await page.presses(ru("ballot-choice-against"))
 
     assert shown.count("Голос принят") == len(TRACKING_CODE.findall(shown)) == 1
     assert 'id="status"' not in page.html
-    assert "Для кворума нужен ещё 1 голос" in shown
+    assert "Проголосовали 1 из" in shown
     assert "Второй вопрос" in await page.presses(ru("ballot-next-question"))
 
 

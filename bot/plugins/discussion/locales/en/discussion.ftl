@@ -28,7 +28,7 @@ discussion-until-edit = Before the edit ({ $at })
 discussion-removed-by = Removed on { $at }, { $name }.
 
 discussion-write = Write a comment
-discussion-field = All participants will see your comment
+discussion-field = Comment for all participants
 discussion-send = Send
 form-name-ballot_comment = a comment
 form-send-ballot_comment = Publish

@@ -29,7 +29,7 @@ discussion-until-edit = До правки ({ $at })
 discussion-removed-by = Удалено { $at }, { $name }.
 
 discussion-write = Написать комментарий
-discussion-field = Ваш комментарий увидят все участники
+discussion-field = Комментарий для всех участников
 discussion-send = Отправить
 form-name-ballot_comment = комментарий
 form-send-ballot_comment = Опубликовать
