@@ -128,7 +128,7 @@ async def paste_the_participants(world: World) -> None:
     await world.presses_keys(ORGANISER, "consent-agree")
     await _open_section(world, "menu-participants", "organisation-new")
     await world.says(ORGANISER, "\n".join(", ".join(row) for row in PEOPLE.values()))
-    await world.presses_keys(ORGANISER, "import-confirm")
+    await world.presses(ORGANISER, "Загрузить")
 
 
 async def invite_the_directors(world: World) -> None:
