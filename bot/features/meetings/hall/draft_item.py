@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import AgendaItem, Ballot
 from bot.features.ballots.links import list_correction_buttons
-from bot.features.decisions.typed import split_resolutions
+from bot.features.decisions.typed import split_off_vote, split_resolutions
 from bot.features.decisions.views import ask_when_decided, typed_resolution_rows
 from bot.features.meetings.agenda.item_buttons import add_vote_button
 from bot.features.meetings.agenda.item_state import ItemState, is_on_web, load_item_state
@@ -54,6 +54,7 @@ def show_draft_item(request: Request, agenda_item: AgendaItem) -> Screen:
         Heading(title, link=edit),
         *print_item(request, state.meeting, agenda_item),
         ask_when_decided(request, agenda_item),
+        *_offer_typed_votes(agenda_item),
         *(_ask_for_votes(request, state, ballot) for ballot in uncounted),
         buttons=_list_buttons(state),
         source=callbacks.ShowDraftItem(agenda_item.id),
@@ -82,6 +83,18 @@ def show_draft_hands(request: Request, ballot: Ballot, is_correction: int) -> Sc
     return replace(draft_hands_page(request, hall), source=source)
 
 
+def _offer_typed_votes(item: AgendaItem) -> list[Callout]:
+    """Warn of each resolution that tells how the vote went, but would print "without a vote"."""
+    offers = []
+    for row, text in zip(typed_resolution_rows([item]), split_resolutions(item), strict=True):
+        _words, remarks = split_off_vote(text)
+        if remarks:
+            title = Text.of("item-draft-typed-vote", words="; ".join(remarks))
+            record = Button(Text("typed-record-vote"), row.link)
+            offers.append(Callout("warning", title, Text("item-draft-not-voted"), buttons=[record]))
+    return offers
+
+
 def _ask_for_votes(request: Request, state: ItemState, ballot: Ballot) -> Callout:
     """Return a ballot that has no count, and so is not printed, with the ways to give it one."""
     hall = load_hall(request, state.meeting, ballot)
@@ -107,6 +120,9 @@ def _list_buttons(state: ItemState) -> list[Button]:
     buttons = []
     resolutions = typed_resolution_rows([item])
     for text, row in zip(split_resolutions(item), resolutions, strict=True):
+        _words, remarks = split_off_vote(text)
+        if remarks:  # `_offer_typed_votes` has its button
+            continue
         label = Text("typed-record-vote")
         if len(resolutions) > 1:
             words = excerpt(text, MAX_REFERENCE_CHARS)

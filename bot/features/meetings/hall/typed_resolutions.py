@@ -24,7 +24,9 @@ from bot.features.meetings.hall import rules
 from bot.features.meetings.hall.handlers import show_new
 from bot.features.meetings.hall.paper_count import PAPER_COUNT_FORM, TOTALS
 from bot.features.meetings.hall.state import load_hall
+from bot.features.minutes.draft import is_typed_up_on_page
 from bot.features.minutes.forms import ISSUE_FORM
+from bot.features.minutes.page import minutes_screen
 from bot.framework.confirmation import Confirmation, require_agreement
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.i18n import refusal_text
@@ -51,6 +53,8 @@ def choose_typed_resolution(request: Request, meeting: Meeting) -> Screen:
     rows = typed_resolution_rows(request.store.agenda.list_for(meeting.id))
     if not rows or meeting.cancel_reason or request.store.decisions.list_typed(meeting.id):
         return access.show_card(request, meeting)
+    if is_typed_up_on_page(request, meeting):
+        return minutes_screen(request, meeting)
     return screen(
         Heading(Text("typed-which-was-voted")),
         Table(rows, lambda row: row),

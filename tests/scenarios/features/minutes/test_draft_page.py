@@ -127,6 +127,29 @@ async def test_vote_without_numbers_is_asked_for_on_the_draft(secretary: Secreta
     assert secretary.is_on_draft
 
 
+async def test_votes_in_the_words_of_resolutions_are_pointed_out(
+    world: World, meeting: Meeting, secretary: Secretary
+):
+    notes = (
+        "Решили: создать кластер. Голосовали единогласно.",
+        "Решили: утвердить план. За — 6, воздержался — 1.",
+        "Решили: провести выставку",
+    )
+    shown = await secretary.notes(*notes)
+    assert shown.count(ru("item-draft-not-voted")) == 2
+    assert has_text(shown, "item-draft-typed-vote", words="За — 6, воздержался — 1")
+
+    await secretary.page.opens(f"/p/typedlist:{meeting.id}")  # from the review of the issue
+    await secretary.presses("typed-record-vote")
+    assert secretary.is_on_draft
+    await secretary.presses("hall-unanimously")
+    await secretary.presses("typed-record-vote")
+    assert ru("item-draft-not-voted") not in await secretary.presses("form-send-paper_count")
+    paper = " ".join(await read_minutes(world, meeting))
+    assert "«за» — 7" in paper
+    assert "«за» — 6" in paper
+
+
 async def test_more_votes_than_voters_are_not_offered(secretary: Secretary):
     await secretary.notes("Решили: утвердить отчёт (8 за, 1 воздержался)")
 
