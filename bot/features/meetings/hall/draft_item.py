@@ -91,7 +91,8 @@ def _offer_typed_votes(item: AgendaItem) -> list[Callout]:
         if remarks:
             title = Text.of("item-draft-typed-vote", words="; ".join(remarks))
             record = Button(Text("typed-record-vote"), row.link)
-            offers.append(Callout("warning", title, Text("item-draft-not-voted"), buttons=[record]))
+            effect = Text("item-draft-not-voted")
+            offers.append(Callout("warning", title, text=effect, buttons=[record]))
     return offers
 
 
