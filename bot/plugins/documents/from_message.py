@@ -13,6 +13,7 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text, screen
 from bot.lib.parsing.deadlines import ask_if_deadline_left, read_closing
 from bot.lib.parsing.sentences import Reading, list_content_words, only_words, to_sentences
+from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.reading import ANSWERING, COMMENTING
 from bot.plugins.documents import form_reviews, forms
@@ -54,6 +55,9 @@ def _read(request: Request, text: str, context: ParseContext) -> Reading:
     if file := context.answers.get(forms.FILE):
         name = PurePosixPath(request.store.files.get_name(file)).stem
         titles.insert(0, name.replace("_", " "))
+        # «Устав испр.docx» is more likely a version of «Устав» than a new document.
+        known = [title for title in titles[1:] if contains_words(name, title)]
+        titles.sort(key=lambda title: title not in known)
     reading.add(forms.TITLE, titles, is_sure=False)
     return reading
 

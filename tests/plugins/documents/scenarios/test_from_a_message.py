@@ -78,7 +78,8 @@ async def test_a_corrected_version_keeps_the_deadline_for_comments(
 
     await send_file(world, "Устав_2.docx", "Ушла не та версия, срок тот же")
     await world.presses(ORGANISER, SEND_ROUND)
-    assert "27 марта" in await world.says(ORGANISER, "Устав")
+    assert world.labels(ORGANISER)[:2] == ["Устав", "Устав 2"]
+    assert "27 марта" in await world.presses(ORGANISER, "Устав")
     await world.presses(ORGANISER, SEND)
     await send_file(world, "Смета.docx")
     await world.presses(ORGANISER, SEND_ROUND, "Смета", SEND)
