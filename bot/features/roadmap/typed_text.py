@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from datetime import date, timedelta
+
 from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.inbox.handlers import check_own_message
@@ -28,13 +31,17 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
-from bot.lib.parsing.sentences import list_dates, to_sentences
+from bot.lib.parsing.sentences import DateWords, list_dates, says, to_sentences
 from bot.lib.parsing.text import shorten_line
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.dates import NOT_LATER_THAN
+from bot.lib.vocabulary.reading import ORDER_TO_MARK
 
 routes = Routes(Permission.MANAGE, marker=Marker.MILESTONE)
 
 _MAX_TITLE_CHARS = 25
 _ROW_BELOW_THE_JOBS = 5
+_MAX_AGE_OF_READ_DAY = timedelta(days=90)
 
 
 @routes.part(SendToOrganisers)
@@ -74,18 +81,41 @@ def choose_milestone(request: Request, inbox_item_id: int) -> Screen:
 def open_result(
     request: Request, inbox_item: InboxItem, callback: MarkReachedAfterMessage
 ) -> Screen:
-    """Open the form with her words as the result. If they name a day, none is assumed."""
+    """Open the form with her words as the result, and their day. A doubtful day is asked."""
     form = forms.RESULT_FORM if callback.form_subject else forms.REACHED_FORM
+    context = ParseContext({}, request.local_now)
+    words = html_to_text_with_urls(inbox_item.html)
     answers = {}
-    if words := html_to_text_with_urls(inbox_item.html):
+    if words and not says(rf"^{ORDER_TO_MARK}\b", words):
         question = form.questions_by_key[forms.ACHIEVED_RESULT]
-        answers[question.key] = question.parse(words, ParseContext({}, request.local_now))
-    names_day = callback.form_subject and list_dates(to_sentences(words.splitlines()))
-    asked_key = forms.DONE_ON if names_day else ""
+        answers[question.key] = question.parse(words, context)
+    asked_key = ""
+    dates = list_dates(to_sentences(words.splitlines()))
+    if day := _read_only_day(dates, context):
+        answers[forms.DONE_ON] = day
+    elif dates and callback.form_subject:
+        asked_key = forms.DONE_ON
     step = open_form_with_defaults(request, form, callback.form_subject, answers, step=asked_key)
     if inbox_item.files:
         return step.append(Closing(Text("form-files-left-out")))
     return step
+
+
+def _read_only_day(dates: Sequence[DateWords], context: ParseContext) -> str | None:
+    """Return the day of a message that has one date: not a deadline, denied, or still to come."""
+    if len(dates) != 1:
+        return None
+    [only] = dates
+    is_deadline = only.is_limit or says(rf"^(?:{NOT_LATER_THAN})\b", only.text)
+    if "date" not in only.tokens or is_deadline or only.is_denied:
+        return None
+    try:
+        day = forms.DONE_ON_QUESTION.parse(only.text, context)
+    except Refusal:
+        return None
+    # "20 March", written on 2 March, is read as last year's.
+    is_recent = context.today - date.fromisoformat(day) <= _MAX_AGE_OF_READ_DAY
+    return day if is_recent else None
 
 
 FEATURE = routes.feature()

@@ -165,8 +165,40 @@ async def test_the_milestone_that_her_words_resemble_is_offered_in_view(planned:
     assert await planned.rows(RESULTS) == [("done", "Напечатали 300 каталогов")]
 
 
-async def test_the_day_is_asked_if_her_message_names_one(planned: World) -> None:
+@pytest.mark.parametrize(
+    ("words", "day"),
+    [
+        ("Вчера напечатали каталоги", "1 марта"),
+        ("Каталог издан 15 февраля 2026 года, тираж 500. Поздравляю всех!", "15 февраля"),
+        ("The printer delivered on 27 February", "27 февраля"),
+    ],
+)
+async def test_the_day_in_her_message_stands_on_the_button(planned: World, words, day) -> None:
     await planned.says(ORGANISER, "/menu")
-    await planned.says(ORGANISER, "Вчера напечатали каталоги")
+    await planned.says(ORGANISER, words)
+    await planned.presses(ORGANISER, ru("shortcut-milestone"), "Каталог")
+    assert ru("action-done-that-day", day=day) in planned.labels(ORGANISER)
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Каталог издан, покажем его 20 марта",
+        "Каталог сдали 10 февраля, напечатали 15 февраля",
+        "Каталог издан, а ждали к 15 февраля",
+        "Каталог напечатали в пятницу",
+    ],
+)
+async def test_a_doubtful_day_in_her_message_is_asked(planned: World, words: str) -> None:
+    await planned.says(ORGANISER, "/menu")
+    await planned.says(ORGANISER, words)
     await planned.presses(ORGANISER, ru("shortcut-milestone"), "Каталог")
     assert ru("action-yesterday") in planned.labels(ORGANISER)
+
+
+async def test_an_order_to_the_bot_does_not_become_the_result(planned: World) -> None:
+    await planned.says(ORGANISER, "/menu")
+    await planned.says(ORGANISER, "Отметь, что каталог издан")
+    await planned.presses(ORGANISER, ru("roadmap-mark-this", text="Каталог"))
+    await planned.presses(ORGANISER, ru("form-skip"), DONE_TODAY)
+    assert await planned.rows(RESULTS) == [("done", None)]
