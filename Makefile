@@ -4,11 +4,12 @@
 #   make quick         the tests of one area, such as AREA=meetings
 #   make test          the unit tests and the scenarios marked `essential`: run it for every commit
 #   make test-all      the unit tests and all scenarios but the `nightly`; with either, ARGS=tests/unit runs just those
+#   make test-rest     the scenarios of test-all that `make test` leaves out
 #   make test-system   route crawl, browser, subprocess and fuzz tests; docs/contributing/checks.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make test-deploy   install the service and Compose by the operator's guide; only on a throw-away machine
 #   make check         size, formatting, lint, types, import contracts, coverage of the rules, dependency audit
-#   make ci            check, docs-site, test-all, test-postgres-essential and test-system, each with its time
+#   make ci            test, then ci-rest: check, docs-site, test-rest, test-postgres-essential and test-system
 #   make ci-full       the same, then test-nightly, test-postgres-rest and test-plugins
 #   make wheel         build dist/veche-*.whl
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
@@ -22,7 +23,8 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run quick test test-all test-system test-nightly test-plugins test-deploy ci ci-full
+.PHONY: run quick test test-all test-rest test-system test-nightly test-plugins test-deploy
+.PHONY: ci ci-rest ci-full
 .PHONY: test-postgres test-postgres-essential test-postgres-rest
 .PHONY: wheel coverage check audit bench screenshots lock
 
@@ -40,9 +42,7 @@ SCENARIOS := tests/scenarios $(wildcard tests/plugins/*/scenarios)
 SYSTEM_TESTS := tests/system $(wildcard tests/plugins/*/system)
 FAST_TESTS := tests/unit $(PLUGIN_UNIT_TESTS) $(SCENARIOS)
 RULES_TESTS := tests/unit/features tests/unit/lib/test_work_calendar.py $(PLUGIN_UNIT_TESTS)
-UNCHECKED_TESTS := $(filter-out $(CHECKED_TESTS),$(FAST_TESTS)) $(CHECKED_TESTS:%=--ignore=%)
 POSTGRES_TESTS := tests/unit/storage $(SCENARIOS)
-CI_STAGES := check docs-site test-all test-postgres-essential test-system
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
 $(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.test .venv/.dev .venv/.docs)
@@ -58,7 +58,10 @@ test: .venv/.test
 	@echo 'To run the other scenarios too, use "make test-all".'
 
 test-all: .venv/.test
-	@$(PYTEST) $(or $(ARGS),-m 'not nightly' $(UNCHECKED_TESTS))
+	@$(PYTEST) $(or $(ARGS),-m 'not nightly' $(FAST_TESTS))
+
+test-rest: .venv/.test
+	@$(PYTEST) -m 'not essential and not nightly' $(SCENARIOS)
 
 # A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
@@ -85,10 +88,11 @@ test-plugins: .venv/.dev
 test-deploy: .venv/.test
 	@$(IN_VENV) pytest --deploy --exitfirst --verbose tests/deploy $(ARGS)
 
-# `check` runs the tests of the rules, so `test-all` does not repeat them here.
-ci: export CHECKED_TESTS := $(RULES_TESTS)
 ci:
-	$(call run_stages,$(CI_STAGES))
+	$(call run_stages,test ci-rest)
+
+ci-rest:
+	$(call run_stages,check docs-site test-rest test-postgres-essential test-system)
 
 ci-full: ci
 	$(call run_stages,test-nightly test-postgres-rest test-plugins)
