@@ -8,7 +8,7 @@ from datetime import date
 from functools import partial
 
 from bot.features.roadmap import callbacks, rules, views
-from bot.features.roadmap.lateness import stage_on_paper, visible_stages
+from bot.features.roadmap.lateness import public_stage, stage_on_paper
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Milestone
 from bot.framework.request import Request
 from bot.framework.screen import Button, Heading, Screen, ShortDate, TableDate, Text, Value, screen
@@ -21,7 +21,7 @@ _MARKS = {
     ActionItemStage.REPORTED: Mark.REPORTED,
     ActionItemStage.DONE: Mark.DONE,
 }
-"""As on the road map's page, SOON is "in progress". So is another's late milestone."""
+"""As on the road map's page, SOON is "in progress"."""
 MARK_LABELS = {
     Mark.AHEAD: Text("gantt-ahead"),
     Mark.UNDER_WAY: Text("gantt-under-way"),
@@ -106,13 +106,12 @@ def schedule_on_paper(milestones: Sequence[Milestone], today: date) -> Schedule:
     return Schedule(rules.by_phase(milestones), today, find_mark, views.phase_text)
 
 
-def _schedule_for_user(request: Request, milestones: Sequence[Milestone]) -> Schedule:
-    """Return the chart with the order and the states that the user's road map has."""
-    today = request.today
-    find_stage = visible_stages(request)
+def _public_schedule(milestones: Sequence[Milestone], today: date) -> Schedule:
+    """Return the chart in the road map's order. A picture gets forwarded, so nothing is late."""
 
     def find_mark(milestone: Milestone) -> Mark:
-        return _MARKS[views.shown_stage(milestone, find_stage(milestone), milestones, today)]
+        stage = public_stage(milestone, today)
+        return _MARKS[views.shown_stage(milestone, stage, milestones, today)]
 
     find_phase = partial(views.group_label, today=today)
     return Schedule(rules.in_timeline_order(milestones, today), today, find_mark, find_phase)
@@ -120,7 +119,7 @@ def _schedule_for_user(request: Request, milestones: Sequence[Milestone]) -> Sch
 
 def chart_screen(request: Request, milestones: Sequence[Milestone], page_number: int) -> Screen:
     """Return a page of the chart, counted from 1, or the nearest page that there is."""
-    schedule = _schedule_for_user(request, milestones)
+    schedule = _public_schedule(milestones, request.today)
     pages = schedule.list_pages()
     number = min(max(page_number, 1), len(pages))
     page = pages[number - 1]

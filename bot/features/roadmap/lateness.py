@@ -27,6 +27,14 @@ def stage_on_paper(item: ActionItem, today: date) -> ActionItemStage | None:
     return stage
 
 
+def public_stage(item: ActionItem, today: date) -> ActionItemStage:
+    """Return the stage that any member may see: an overdue item is one that is due soon."""
+    stage = item.stage(today)
+    if stage is ActionItemStage.OVERDUE:
+        return ActionItemStage.SOON
+    return stage
+
+
 def visible_stages(request: Request) -> StageFinder:
     """Return a function that gives the stage of an item as the user may see it.
 
@@ -55,6 +63,6 @@ def visible_stages(request: Request) -> StageFinder:
         stage = item.stage(request.today)
         if stage is not ActionItemStage.OVERDUE or request.actor.is_organiser or is_owner(item):
             return stage
-        return ActionItemStage.SOON
+        return public_stage(item, request.today)
 
     return find_stage

@@ -11,7 +11,7 @@ import pytest
 from bot.features.roadmap.callbacks import ShowGantt
 from bot.features.roadmap.models import ActionItem, Phase
 from bot.framework.request import Request
-from bot.lib.charts.gantt import Gantt, Mark
+from bot.lib.charts.gantt import Gantt
 from bot.lib.reports import chart_cache, render_process
 from tests.support.drawings import list_texts
 from tests.support.labels import ru
@@ -86,17 +86,19 @@ async def test_all_pages_are_reachable_in_the_chat_and_on_the_website(cluster: W
     assert "23–44 из 50" in await page.presses(ru("gantt-previous"))
 
 
-async def test_only_the_owner_and_staff_see_that_a_milestone_is_late(cluster: World):
+async def test_picture_can_be_forwarded_since_only_the_list_says_what_is_late(cluster: World):
     await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", PHASE)
     await add_item(cluster, "Сайт", OWNER_NAME, "06.03.2026", PHASE)
     cluster.clock.tick(days=3)
 
     for person in (ORGANISER, OWNER, OTHER):
-        await (await telegram_user_browser(cluster, person)).opens("/roadmap/chart/1")
+        page = await telegram_user_browser(cluster, person)
+        is_late_on_list = ru("action-stage-overdue") in (await page.opens("/roadmap")).lower()
+        assert is_late_on_list is (person != OTHER)
+        await page.opens("/roadmap/chart/1")
         late, in_time = last_chart().rows
-        is_shown = person != OTHER
-        assert ("срок прошёл" in list_texts(last_chart().lay_out())) is is_shown
-        assert late.mark is (Mark.LATE if is_shown else in_time.mark)
+        assert ru("action-stage-overdue") not in list_texts(last_chart().lay_out())
+        assert late.mark is in_time.mark
 
 
 async def test_reached_milestone_does_not_show_the_date_that_it_missed(cluster: World):
