@@ -371,7 +371,7 @@ def build_mailbox_poller(app: App, now: Callable[[], datetime]) -> MailboxPoller
     if not url or app.mailer is None:
         return None
     return MailboxPoller(
-        ImapClient(url),
+        ImapClient(url, app.settings.data_dir),
         build_email_receiver(app, app.mailer, now),
         app.database,
         parse=partial(parse_in_subprocess, authserv_id=app.settings.mailbox_authserv_id.lower()),

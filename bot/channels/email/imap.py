@@ -8,12 +8,14 @@ import ssl
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
+from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from imap_tools import AND, BaseMailBox, MailBox, MailBoxStartTls, MailBoxUnencrypted
 from imap_tools.consts import MailMessageFlags
 from imap_tools.errors import ImapToolsError
 
+from bot.channels.email.mailbox_progress import MailboxProgress
 from bot.channels.email.parser import MAX_EMAIL_BYTES
 from bot.config.validators import is_loopback
 from bot.framework.problems import Problem
@@ -31,7 +33,7 @@ _NO_PASSWORDS = re.compile(r"basic authentication is disabled|BasicAuthBlocked",
 
 
 class PostponedError(DatabaseUnavailableError):
-    """An email cannot be saved now. It stays unread, and does not hold up the later ones."""
+    """An email cannot be saved now. It is tried again, and does not hold up the later ones."""
 
 
 class NoPasswordsError(imaplib.IMAP4.error):
@@ -44,15 +46,17 @@ class ImapClient:
     `imap://` uses STARTTLS unless the host is a loopback address.
     """
 
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, data_dir: Path | None = None) -> None:
+        """`data_dir` is where it remembers, across restarts, which emails it has handled."""
         self._url = urlsplit(url)
+        self._progress = MailboxProgress(data_dir)
         self._fetch_attempts: Counter[str] = Counter()
         self._kept_client: BaseMailBox | None = None
 
-    async def process_unread(
+    async def process_new(
         self, handle: Callable[[str, bytes], Awaitable[bool]], *, stay_logged_in: bool = False
     ) -> None:
-        """Call `handle(uid, content)` for up to MAX_EMAILS_PER_POLL unread emails.
+        """Call `handle(uid, content)` for up to MAX_EMAILS_PER_POLL new or unread emails.
 
         Each is then marked as read, and also flagged if `handle` returns False. The content is cut
         after MAX_EMAIL_BYTES + 1 bytes, and is empty if the server repeatedly fails to return it.
@@ -60,8 +64,8 @@ class ImapClient:
         call uses the same connection, and the caller must `log_out` in the end.
         """
         async with self._session(stay_logged_in=stay_logged_in) as client:
-            unread = await run_in_thread(client.uids, AND(seen=False))
-            for uid in sorted(unread, key=int)[:MAX_EMAILS_PER_POLL]:  # SEARCH has no order
+            waiting = await run_in_thread(self._list_waiting, client)
+            for uid in map(str, waiting[:MAX_EMAILS_PER_POLL]):
                 self._fetch_attempts[uid] += 1
                 content = b""
                 if self._fetch_attempts[uid] <= MAX_FETCH_ATTEMPTS:
@@ -75,6 +79,7 @@ class ImapClient:
                 if not is_handled:
                     flags.append(MailMessageFlags.FLAGGED)
                 await run_in_thread(client.flag, uid, flags, True)  # noqa: FBT003
+                self._progress.mark_handled(int(uid))
 
     async def count_unread(self) -> int:
         """Log in and count the unread emails; raises one of IMAP_ERRORS on failure."""
@@ -114,6 +119,19 @@ class ImapClient:
         finally:
             if self._kept_client is not client:
                 await run_in_thread(_log_out, client)
+
+    def _list_waiting(self, client: BaseMailBox) -> list[int]:
+        unread = client.uids(AND(seen=False))  # first, so that all of them are below UIDNEXT
+        status = client.folder.status("INBOX", ("UIDVALIDITY", "UIDNEXT"))
+        next_uid = status["UIDNEXT"]
+        mailbox = f"{self._url.username} {self._url.hostname} {status['UIDVALIDITY']}"
+        first_uid = self._progress.find_first_unhandled(mailbox, next_uid)
+        recent = []
+        if first_uid < next_uid:
+            recent = client.uids(f"UID {first_uid}:{next_uid - 1}")
+        return self._progress.update_waiting(
+            unread=map(int, unread), recent=map(int, recent), next_uid=next_uid
+        )
 
     def _connect(self) -> BaseMailBox:
         host = self._url.hostname or ""

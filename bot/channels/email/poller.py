@@ -30,7 +30,7 @@ log = structlog.get_logger("veche.mailbox")
 
 
 class MailboxPoller(Worker):
-    """Processes unread emails in order, marking each as read only after its commit."""
+    """Processes new emails in order, marking each as handled only after its commit."""
 
     name = "mailbox"
 
@@ -57,8 +57,8 @@ class MailboxPoller(Worker):
         self._logged_in_at = now()
 
     async def poll_once(self, *, stay_logged_in: bool = False) -> None:
-        """Process one batch of unread emails: dispatch replies and record bounces."""
-        await self._imap.process_unread(self._attempt_message, stay_logged_in=stay_logged_in)
+        """Process one batch of new emails: dispatch replies and record bounces."""
+        await self._imap.process_new(self._attempt_message, stay_logged_in=stay_logged_in)
 
     async def _attempt_message(self, uid: str, content: bytes) -> bool:
         self._stalls.record_progress()

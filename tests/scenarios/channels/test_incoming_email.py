@@ -118,6 +118,21 @@ async def test_email_read_twice_makes_one_item(cluster: EmailWorld, inbox: ImapI
     assert "В пятницу." not in cluster.screen(ANNA)
 
 
+async def test_email_that_a_person_opened_first_reaches_the_inbox(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await set_up_audience(cluster)
+    await link_email(cluster, ANNA)
+    await inbox.deliver(make_email("Прошлогодний вопрос"), is_read=True)
+    await poll_inbox(cluster)
+
+    await inbox.deliver(make_email("Когда следующее собрание?"), is_read=True)
+    await poll_inbox(cluster)
+
+    assert await cluster.rows("SELECT COUNT(*) FROM inbox_items") == [(1,)]
+    assert "Когда следующее собрание?" in await let_staff_hear(cluster)
+
+
 async def test_long_text_is_attached_in_full_and_excess_files_are_listed(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:

@@ -26,12 +26,12 @@ async def test_one_login_finds_new_mail_until_the_connection_breaks() -> None:
         with patch.object(client, "_log_in", wraps=client._log_in) as log_in:
             for count in range(1, 4):
                 await inbox.deliver(b"Subject: news\r\n\r\nHello")
-                await client.process_unread(handle, stay_logged_in=True)
+                await client.process_new(handle, stay_logged_in=True)
                 assert (len(found), log_in.call_count) == (count, 1)
 
             client._kept_client.client.shutdown()
             await inbox.deliver(b"Subject: more\r\n\r\nHello")
-            await client.process_unread(handle, stay_logged_in=True)
+            await client.process_new(handle, stay_logged_in=True)
             assert (len(found), log_in.call_count) == (4, 2)
         await client.log_out()
 
