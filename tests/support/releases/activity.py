@@ -27,8 +27,13 @@ from bot.features.inbox import choices as filing_choices
 from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
 from bot.features.meetings.attendance.callbacks import RecordGuestRsvp
 from bot.features.meetings.hall.callbacks import EnterHand, PutToVote, SendAnyway
-from bot.features.minutes.callbacks import FixMinutesTypo, SignMinutes
-from bot.features.people.callbacks import ShowListing
+from bot.features.minutes.callbacks import (
+    AddMinutesScan,
+    FixMinutesTypo,
+    ReplaceMinutesScan,
+    SignMinutes,
+)
+from bot.features.people.callbacks import NewListing, ShowListing
 from bot.features.people.listings.services import list_person
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.features.polls.callbacks import AnswerPoll, ClosePoll
@@ -94,6 +99,7 @@ class Activity:
         await self._hold_counted_absentee_votes()
         signed = await self._hold_meeting("Заседание с подписанным протоколом", "open")
         await self._sign_and_reissue(signed)
+        await self._replace_scan(signed)
         await self._hold_meeting("Заседание с неподписанным протоколом", "secret")
         await self._add_other_records()
         await self._open_absentee_votes()
@@ -264,6 +270,17 @@ class Activity:
         await self.settle()
         await self._sign(meeting)
 
+    async def _replace_scan(self, meeting: Meeting) -> None:
+        await self.press(AddMinutesScan(meeting.id, 2))
+        await self.world.sends_file(SECRETARY, "Счёт.pdf", b"%PDF-1.7 bill", mime="application/pdf")
+        await self.world.presses_keys(SECRETARY, "form-send-minutes_scan")
+        await self.settle()
+        await self.press(ReplaceMinutesScan(meeting.id, 2))
+        await self.world.sends_file(SECRETARY, "Скан.pdf", b"%PDF-1.7 scan", mime="application/pdf")
+        await self.world.says(SECRETARY, "Приложен не тот файл")
+        await self.world.presses_keys(SECRETARY, "form-send-minutes_new_scan")
+        await self.settle()
+
     async def _sign(self, meeting: Meeting) -> None:
         chair = await self.open_chat(CHAIR)
         await chair.send(callbacks.ShowMinutes(meeting.id))
@@ -354,6 +371,8 @@ class Activity:
         await self._add_milestones()
         await self._postpone_milestone()
         await self._take_invitation()
+        await self._pass_address_to_successor()
+        await self._erase_person()
 
         await self.press(NewAnnouncement())
         await self.world.says(SECRETARY, "Программа форума во вложении.")
@@ -396,18 +415,36 @@ class Activity:
 
     async def _take_invitation(self) -> None:
         """Let somebody whom staff listed by email come in through Telegram."""
-        details = ListingDetails("Орлова Анна Ильинична", "anna@post.example")
-
-        def list_anna(request: Request) -> None:
-            list_person(request, self.member_ids[0], ListingRole.CONTACT, details)
-
-        await as_person(self.world, SECRETARY, list_anna)
-        await self.press(ShowListing(await self.find_latest_id("listings")))
+        await self._list_and_open(ListingDetails("Орлова Анна Ильинична", "anna@post.example"))
         await self.world.presses_keys(SECRETARY, "invitation-button")
         code = extract_invitation_code(self.world.screen(SECRETARY))
         anna = self.world.telegram.add_person("Анна", last_name="Орлова").id
         await self.world.starts(anna, code)
         await self.world.presses_keys(anna, "consent-agree", "invitation-take")
+
+    async def _pass_address_to_successor(self) -> None:
+        await self._list_and_open(ListingDetails("Быков Игорь Олегович", "office@post.example"))
+        await self.press(NewListing(self.member_ids[0]))
+        await self.world.says(SECRETARY, "Соколова Ганна Петровна, office@post.example")
+        await self.world.presses_keys(
+            SECRETARY,
+            "listing-role-choice-contact",
+            "form-send-listing",
+            "listing-holder-passed",
+            "form-send-listing",
+        )
+
+    async def _erase_person(self) -> None:
+        await self._list_and_open(ListingDetails("Зимин Пётр Львович", "zimin@post.example"))
+        await self.world.presses_keys(SECRETARY, "listing-erase", "erase-yes")
+        await self.settle()
+
+    async def _list_and_open(self, details: ListingDetails) -> None:
+        def add(request: Request) -> None:
+            list_person(request, self.member_ids[0], ListingRole.CONTACT, details)
+
+        await as_person(self.world, SECRETARY, add)
+        await self.press(ShowListing(await self.find_latest_id("listings")))
 
     async def _add_edited_poll(self) -> None:
         """Take away an option that was chosen, so that the poll keeps a dropped answer."""
