@@ -6,7 +6,7 @@ import json
 from datetime import datetime
 from sqlite3 import Row
 
-from bot.framework.forms.engine import Draft, ShownReview
+from bot.framework.forms.draft import Draft, ShownReview
 from storage.message_retention import UNCHANGED_DRAFT_TTL
 from storage.sql import Repository, from_micros, from_row
 

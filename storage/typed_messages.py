@@ -7,7 +7,7 @@ from dataclasses import asdict
 from datetime import datetime
 from sqlite3 import Row
 
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.typed_messages import TypedMessage
 from bot.framework.records.models import Subject
 from storage.message_retention import TYPED_MESSAGE_TTL

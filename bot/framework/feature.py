@@ -11,7 +11,8 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any
 
 from bot.framework.callbacks import Callback
-from bot.framework.forms.engine import Answers, Draft, Form
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission, Role, is_allowed
 from bot.framework.policies import ObjectIds, Policy

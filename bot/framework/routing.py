@@ -33,7 +33,8 @@ from bot.framework.feature import (
     merge_features,
 )
 from bot.framework.forms.callbacks import StepCallback
-from bot.framework.forms.engine import Answers, Draft, Form
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback, unpack_callback

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.framework.forms import engine
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft, merge
 from bot.framework.forms.views import resume_draft_button
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
@@ -62,7 +62,7 @@ def _without_file(context: Context, draft: Draft, reference: str) -> Draft | Non
         if remaining or question.is_file_list:
             answers = {**draft.answers, question.key: " ".join(remaining)}
             return replace(draft, answers=answers, version=draft.version + 1)
-        answers = engine.merge(draft.answers, {question.key: None})
+        answers = merge(draft.answers, {question.key: None})
         return engine.advance(form, replace(draft, answers=answers))
     return None
 

@@ -19,7 +19,7 @@ CLASSES = (
     "bot.framework.routing.Routes",
     "bot.framework.request.Request",
     "bot.framework.screen_parts.message.Screen",
-    "bot.framework.forms.engine.Form",
+    "bot.framework.forms.form.Form",
     "bot.framework.records.declaration.RecordType",
     "bot.framework.feature.Feature",
 )

@@ -22,7 +22,7 @@ from bot.features.home import time_zone
 from bot.features.inbox import services as inbox
 from bot.features.minutes import notices as minutes
 from bot.features.people.applications import services as applications
-from bot.framework.forms.engine import InputKind, Widget
+from bot.framework.forms.question_types import InputKind, Widget
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.records import copies, editing, responses
 from bot.framework.records.declaration import type_of

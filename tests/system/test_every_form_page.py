@@ -13,7 +13,8 @@ import pytest
 from bot.features.assembly.models import FOR
 from bot.features.people.callbacks import AcceptAsListed
 from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
-from bot.framework.forms.engine import Draft, new_draft
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.engine import new_draft
 from bot.framework.forms.fields import is_asked_apart, page_questions
 from bot.framework.forms.subjects import pack_callback
 from tests.support import users
@@ -174,7 +175,9 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
     for name, add_subject in collect_entries("samples", "FORM_SUBJECTS").items():
         subjects[name] = await add_subject(world)
     for name, route in world.app.context.forms.items():
-        needs_subject = any(question.subject_options for question in route.form.questions)
+        needs_subject = any(
+            each.picker and each.picker.subject_options for each in route.form.questions
+        )
         needs_subject |= name in {"ballot", "ballot_edit"}  # its body decides what it offers
         if name in subjects or route.form.build_for:
             draft = Draft(name, subjects.get(name, 0))

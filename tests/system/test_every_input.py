@@ -21,7 +21,7 @@ from bot.features.people.callbacks import ShowDirectory, ShowListing, ShowOrgani
 from bot.features.roadmap.callbacks import ShowActionItem, ShowRoadmap
 from bot.framework import confirmation
 from bot.framework.callbacks import Callback
-from bot.framework.forms.engine import InputKind
+from bot.framework.forms.question_types import InputKind
 from bot.framework.i18n import Language, Translator
 from bot.framework.records import reviews
 from bot.framework.screen import Text

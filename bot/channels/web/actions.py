@@ -33,7 +33,7 @@ from bot.features.people.callbacks import GiveConsent
 from bot.framework.callbacks import read_stamp
 from bot.framework.feature import Command
 from bot.framework.forms.callbacks import ResumeForm
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.services import get_resumable_draft
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Text

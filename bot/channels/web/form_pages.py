@@ -27,7 +27,9 @@ from bot.channels.web.sessions import (
     read_form_field,
 )
 from bot.framework.forms.callbacks import EditAnswer, ResumeForm
-from bot.framework.forms.engine import REVIEW_STEP, WARNED_KEY, Draft, Question, Widget
+from bot.framework.forms.draft import WARNED_KEY, Draft
+from bot.framework.forms.engine import REVIEW_STEP
+from bot.framework.forms.question_types import Question, Widget
 from bot.framework.forms.services import load_route
 from bot.framework.permissions import is_outsider
 from bot.framework.policies import authorise_form

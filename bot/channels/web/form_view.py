@@ -8,7 +8,9 @@ from dataclasses import dataclass, replace
 
 from bot.framework.forms import engine, fields, pickers, services, text_keys, views
 from bot.framework.forms.callbacks import EditAnswer, LeaveForm
-from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
+from bot.framework.forms.draft import Answers, Draft, list_hidden_keys, merge
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Question, Widget, always_ask
 from bot.framework.forms.questions import NO
 from bot.framework.forms.views import with_resolved_choices
 from bot.framework.phones import spell_out_extension
@@ -121,7 +123,7 @@ def _list_earlier_answers(request: Request, form: Form, draft: Draft) -> dict[st
 
 def _list_fixed_answers(form: Form, draft: Draft) -> list[Text]:
     answer_lines = []
-    for key in engine.list_hidden_keys(draft.answers):
+    for key in list_hidden_keys(draft.answers):
         question = form.questions_by_key.get(key)
         if question and question.widget is Widget.TEXTAREA and draft.answers.get(key):
             answer_lines.append(views.answer_line(question, draft.answers[key]))
@@ -179,7 +181,7 @@ def _load_field(
         text_keys.field_key(form, question, draft.answers),
         text_keys.prompt_key(form, question, draft.answers),
     )
-    value = fields.field_text(question, draft, request.app.zone) or question.preselected
+    value = fields.field_text(question, draft, request.app.zone) or question.choices.preselected
     labels = pickers.list_draft_options(request, question, draft)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
     choice_labels, option_conditions = _list_choices(request, form, draft, question)
@@ -190,17 +192,18 @@ def _load_field(
     files = fields.saved_content(question, draft).files if question.accepts_files else ()
     excluded_when: dict[str, list[Answers]] = {}
     excluded = set()
-    for exclusion in question.exclusions(request):
+    for exclusion in pickers.list_exclusions(request, question):
         for option in map(str, exclusion.ids):
             excluded_when.setdefault(option, []).append(exclusion.answers)
             if exclusion.applies(draft.answers):
                 excluded.add(option)
+    notes = pickers.describe_options(request, question, labels)
     return Field(
         question,
         question.prompt or Text(label_key),
         entered.get(question.key, value),
         options,
-        {str(id_): note for id_, note in question.describe_options(request, labels).items()},
+        {str(id_): note for id_, note in notes.items()},
         {reference: request.store.files.get_name(reference) for reference in files},
         _find_condition(request, form, draft, question),
         option_conditions,
@@ -214,7 +217,7 @@ def _find_condition(
 ) -> Mapping[str, list[str]]:
     """Return the choices, and the options of pickers, under which a question applies."""
     condition = dict(fields.find_condition(form, question, draft.answers))
-    if question.when is engine.always_ask:
+    if question.when is always_ask:
         return condition
     answers = {**draft.answers, **{key: choices[0] for key, choices in condition.items()}}
     for other in engine.applicable_questions(form, answers):
@@ -222,7 +225,7 @@ def _find_condition(
             values = [None, *map(str, pickers.list_draft_options(request, other, draft))]
             enabling = []
             for value in values:
-                if question.when(engine.merge(answers, {other.key: value})):
+                if question.when(merge(answers, {other.key: value})):
                     enabling.append(value or "")
             if 0 < len(enabling) < len(values):
                 condition[other.key] = enabling
@@ -236,10 +239,10 @@ def _list_choices(
     resolved = with_resolved_choices(request, question, draft.answers)
     labels = {}
     conditions = {}
-    for choice in question.list_choices(draft.answers):
+    for choice in question.choices:
         if condition := fields.find_choice_condition(form, question, choice, draft.answers):
             conditions[choice] = condition
-        if condition or question.offers(choice, draft.answers):
+        if condition or question.choices.offers(choice, draft.answers):
             labels[choice] = text_keys.choice_label(resolved, choice)
     for key, choice in form.find_unusable_choices(request, draft):
         if key == question.key and choice in labels:

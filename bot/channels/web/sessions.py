@@ -37,7 +37,7 @@ FILE_LINK_SECONDS = 24 * 60 * 60
 MAX_FORM_BYTES = 64 * 1024
 """The size limit for a request that needs to carry no more than a chat message."""
 MAX_FIELD_CHARS = 60_000
-"""No question takes more; see `Question.max_page_chars`."""
+"""No question takes more; see `TextRules.max_page_chars`."""
 MAX_FORM_CHARS = 128 * 1024
 """The limit for all texts of a form. Up to it, a text that is too long is put back in its field."""
 MAX_PART_BYTES = 256 * 1024

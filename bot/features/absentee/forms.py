@@ -22,18 +22,9 @@ from bot.features.bodies.force_question import ask_force
 from bot.features.bodies.forms import ask_body, list_body_names
 from bot.framework.forms import questions
 from bot.framework.forms.callbacks import ChooseAnswer
-from bot.framework.forms.engine import (
-    HIDDEN_KEY,
-    PRESET_KEY,
-    Answers,
-    Draft,
-    Form,
-    ParseContext,
-    Question,
-    Tell,
-    UnusableChoices,
-    Widget,
-)
+from bot.framework.forms.draft import HIDDEN_KEY, PRESET_KEY, Answers, Draft
+from bot.framework.forms.form import Form, UnusableChoices
+from bot.framework.forms.question_types import Choices, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import NOW
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text, Value
@@ -196,8 +187,7 @@ _VOTE_QUESTIONS = (
     Question(
         DEADLINE,
         _parse_deadline,
-        choices=(USUAL,),
-        label_prefix="absentee-deadline",
+        choices=Choices((USUAL,), label_prefix="absentee-deadline"),
         widget=Widget.DATETIME,
         display=_display_deadline,
         resolve=_resolve_deadline,

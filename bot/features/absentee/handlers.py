@@ -30,7 +30,7 @@ from bot.features.polls.forms import KIND as POLL_KIND
 from bot.features.polls.forms import POLL_FORM
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature, merge_features
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.reading import list_texts
 from bot.framework.forms.services import (
     open_form_to_read,

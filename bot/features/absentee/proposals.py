@@ -10,7 +10,7 @@ from dataclasses import replace
 from bot.features.absentee import forms, services
 from bot.features.assembly.models import Ballot, Procedure
 from bot.features.ballots import forms as ballot_forms
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.request import Request
 from bot.framework.screen import Screen

@@ -14,7 +14,8 @@ from bot.features.ballots import review as ballot_review
 from bot.features.bodies.force_question import FORCE
 from bot.features.people.reachability import describe_audience, warn_of_missed
 from bot.framework import sending_time
-from bot.framework.forms.engine import Answers, answers_to_submit
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import answers_to_submit
 from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import Review
 from bot.framework.i18n import refusal_text

@@ -25,7 +25,8 @@ from bot.features.bodies import force
 from bot.features.decisions.milestones import offer_buttons
 from bot.features.minutes.services import issue_automatically
 from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.messages import MessageKind, Sound
 from bot.framework.permissions import Permission
 from bot.framework.records import copies

@@ -10,7 +10,9 @@ from bot.features.announcements import rules
 from bot.features.announcements.models import SEND_AT_KEY, Announcement
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import questions
-from bot.framework.forms.engine import ADDED_KEY, Answers, Form, Tell
+from bot.framework.forms.draft import ADDED_KEY, Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Choices, Tell
 from bot.framework.forms.questions import (
     NOW,
     YES,
@@ -87,8 +89,8 @@ AUDIENCE_QUESTION = replace(
         tell=Tell.NEVER,
     ),
     default=EVERYBODY,
-    choices=(TICKED,),  # so that a page knows which option reveals the next field
-    label_prefix="announcement-audience",
+    # The choice tells a page which option reveals the next field.
+    choices=Choices((TICKED,), label_prefix="announcement-audience"),
 )
 
 ORGANISATIONS_QUESTION = questions.pick_organisation(

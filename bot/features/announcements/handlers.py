@@ -23,7 +23,8 @@ from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview, Task
 from bot.framework.forms.callbacks import StepCallback
-from bot.framework.forms.engine import ADDED_KEY, HIDDEN_KEY, Answers, Draft, jump_to_question
+from bot.framework.forms.draft import ADDED_KEY, HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.engine import jump_to_question
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import NOW, to_picked
 from bot.framework.forms.services import (

@@ -12,8 +12,9 @@ from bot.features.people.reachability import describe_audience, warn_of_unreache
 from bot.framework import sending_time
 from bot.framework.email_links import subject_of
 from bot.framework.forms.callbacks import LeaveForm, SubmitForm, SubmitSilently
-from bot.framework.forms.engine import Answers, ParseContext
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.pickers import in_words
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import prepare_draft

@@ -12,7 +12,7 @@ from datetime import datetime, time
 from bot.features.announcements import forms, rules, views
 from bot.features.announcements.models import Announcement
 from bot.framework.acting import ActingFor
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.records import responses
 from bot.framework.records.declaration import GivenAnswer
 from bot.framework.records.filing import Reply

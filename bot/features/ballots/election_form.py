@@ -10,7 +10,8 @@ from bot.features.assembly.views import body_as_object
 from bot.features.bodies import winners
 from bot.features.bodies.forms import MAX_NAME_CHARS, list_body_names
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Exclusion, ParseContext, Question, Suggestions
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.question_types import Exclusion, ParseContext, Question, Suggestions
 from bot.framework.forms.questions import NO, YES, Condition, in_user_language, to_picked, yes_or_no
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
@@ -74,8 +75,9 @@ def build_questions(is_election: Condition) -> tuple[Question, Question, Questio
 
 
 def build_candidates_question(is_election: Condition) -> Question:
-    candidates = questions.pick_organisation(CANDIDATES, many=True, when=is_election)
-    return replace(candidates, exclusions=_exclude_sitting_members)
+    return questions.pick_organisation(
+        CANDIDATES, many=True, when=is_election, exclusions=_exclude_sitting_members
+    )
 
 
 def _suggest_name(answers: Answers) -> Suggestions:

@@ -33,18 +33,9 @@ from bot.features.ballots.election_form import CANDIDATES
 from bot.features.ballots.legal_form import OFFERED, OWN_LEGAL_FORMS
 from bot.features.ballots.milestones import list_milestone_titles, list_open_milestones
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    HIDDEN_KEY,
-    Answers,
-    Draft,
-    ParseContext,
-    Question,
-    Tell,
-    UnusableChoices,
-    Widget,
-    also_offered_key,
-    merge,
-)
+from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft, also_offered_key, merge
+from bot.framework.forms.form import UnusableChoices
+from bot.framework.forms.question_types import Choices, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import (
     YES,
     Condition,
@@ -264,7 +255,11 @@ def _seats_question(key: str, choices: tuple[str, ...], when: Condition) -> Ques
         return Text("ballot-seats-order") if answer == NO_SEATS else answer
 
     return Question(
-        key, parse, choices=choices, label_prefix="ballot-seats", when=when, display=display
+        key,
+        parse,
+        choices=Choices(choices, label_prefix="ballot-seats"),
+        when=when,
+        display=display,
     )
 
 
@@ -279,7 +274,10 @@ def _limit_choice(question: Question, choice: str, is_possible: Condition) -> Qu
             raise Refusal(_IMPOSSIBLE_CHOICE_TEXT_KEYS[choice])
         return question.parse(text, context)
 
-    return replace(question, offers=offers, parse=parse)
+    def is_on_offer(value: str, answers: Answers) -> bool:
+        return offers(value, answers) and question.choices.offers(value, answers)
+
+    return replace(question, choices=replace(question.choices, offers=is_on_offer), parse=parse)
 
 
 def _is_kind(*kinds: str) -> Condition:
@@ -424,7 +422,7 @@ def build_kind_question(polls: tuple[str, ...] = (), prompt: str = KIND) -> Ques
 
     return replace(
         question,
-        offers=offers,
+        choices=replace(question.choices, offers=offers),
         parse_many=take_kind,
         display=lambda kind: KIND_NAMES.get(kind, kind),
         prompt_key=lambda answers: prompt if is_new(answers) else KIND,
@@ -493,11 +491,19 @@ HALL_PROCEDURE_QUESTION = _limit_choice(
     Procedure.PAPER,
     _is_shown(IS_PROCEDURAL),  # which it is only in a hall
 )
+
+
+def _offers_majority(choice: str, answers: Answers) -> bool:
+    """Offer a withdrawn majority only to a ballot that has it already."""
+    return choice not in _FORMER_MAJORITIES or choice == answers.get(MAJORITY)
+
+
 RULE_QUESTIONS = (
     _limit_choice(
         replace(
-            questions.choice_question(MAJORITY, tuple(_MAJORITIES), default="body"),
-            former_choices=tuple(_FORMER_MAJORITIES),
+            questions.choice_question(
+                MAJORITY, Choices(tuple(_MAJORITIES), offers=_offers_majority), default="body"
+            ),
             when=lambda answers: answers.get(KIND) != BallotKind.RANKING,
         ),
         "most_votes",

@@ -11,7 +11,9 @@ from bot.features.bodies.force import is_asked_in_hall
 from bot.features.bodies.force_question import HALL_BODY, ask_force_in_hall
 from bot.features.decisions.wording import starts_with_verb
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Draft, Form, Suggestions
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Suggestions
 from bot.framework.request import Request
 from bot.framework.screen import Text, Value, lines
 
@@ -58,7 +60,11 @@ BALLOT_FORM = Form(
         forms.CORRECTION_QUESTION,
         *forms.CONTENT_QUESTIONS,
         replace(
-            forms.HALL_PROCEDURE_QUESTION, choice_labels={"secret": Text("ballot-secret-by-phone")}
+            forms.HALL_PROCEDURE_QUESTION,
+            choices=replace(
+                forms.HALL_PROCEDURE_QUESTION.choices,
+                labels={"secret": Text("ballot-secret-by-phone")},
+            ),
         ),
         questions.switch(forms.IS_PROCEDURAL, default=False),
         *forms.RULE_QUESTIONS,

@@ -18,7 +18,8 @@ from bot.features.ballots.named_forms import DENIAL, find_named_forms
 from bot.features.ballots.resolutions import find_title
 from bot.features.roadmap.rules import LEGAL_FORM_CODE
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Draft, ParseContext, Question
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.question_types import ParseContext, Question
 from bot.framework.forms.questions import Condition
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text
@@ -109,7 +110,9 @@ def build_question(when: Condition, parse_own: Callable[[str, ParseContext], str
     Args:
         parse_own: The parser of the answer to OWN_LEGAL_FORMS.
     """
-    picker = questions.pick(OFFERED, options=_list_titles, many=True, when=when)
+    picker = questions.pick(
+        OFFERED, options=_list_titles, describe_options=_list_hints, many=True, when=when
+    )
 
     def take_text(text: str, context: ParseContext) -> Answers:
         """Take a page's ticks, or a text that names no known form as an option of her own."""
@@ -124,7 +127,6 @@ def build_question(when: Condition, parse_own: Callable[[str, ParseContext], str
         chat_prompt=_ask_with_own_options,
         look_up=look_up_facts,
         is_always_submitted=True,
-        describe_options=_list_hints,
         buttons=_offer_comparison,
     )
 

@@ -11,7 +11,8 @@ from bot.features.ballots.election_form import (
     list_electable_bodies,
 )
 from bot.features.bodies import services
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.records import editing
 from bot.framework.records.declaration import type_of
 from bot.framework.request import Request

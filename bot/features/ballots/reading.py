@@ -8,7 +8,7 @@ from datetime import datetime
 
 from bot.features.assembly.models import BallotKind
 from bot.features.ballots import forms, legal_form
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.choices import ChoiceKeys, read_choice
 from bot.lib.parsing.deadlines import ask_if_deadline_left, names_span, read_closing

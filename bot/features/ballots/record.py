@@ -16,7 +16,7 @@ from bot.features.assembly.policies import PART_POLICY, limiting_guest_id
 from bot.features.ballots import downloads, forms, withdrawal
 from bot.features.ballots.hall_form import BALLOT_FORM
 from bot.features.ballots.new_body import add_new_body
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing
 from bot.framework.records.declaration import (

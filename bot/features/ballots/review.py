@@ -33,7 +33,7 @@ from bot.features.decisions.wording import voted_resolution
 from bot.features.people.reachability import list_unable_to_vote
 from bot.framework import dates
 from bot.framework.forms.callbacks import ChangeAnswer
-from bot.framework.forms.engine import Answers, Draft, list_hidden_keys
+from bot.framework.forms.draft import Answers, Draft, list_hidden_keys
 from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import FIRST_EDIT_ROW, Review
 from bot.framework.request import Context, Request

@@ -10,7 +10,7 @@ from bot.features.bodies import services
 from bot.features.bodies.callbacks import ApplyForce
 from bot.features.bodies.force_question import FORCE, FORCE_LABELS, apply_answer
 from bot.framework.dates import local_day
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.request import Context, Request
 from bot.framework.screen import Block, Button, Callout, Text
 from bot.lib.refusal import Refusal

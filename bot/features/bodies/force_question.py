@@ -10,7 +10,8 @@ from bot.features.assembly.models import Body, LegalForce
 from bot.features.bodies.forms import LEGAL_FORCE, picked_body_id
 from bot.framework.forms import questions
 from bot.framework.forms.callbacks import EditAnswer
-from bot.framework.forms.engine import Answers, Draft, Question, Suggestions, Tell
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.question_types import Choices, Question, Suggestions, Tell
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text
@@ -37,13 +38,12 @@ def ask_force(body_key: str) -> Question:
 
     question = questions.choice_question(
         FORCE,
-        tuple(map(str, LegalForce)),
+        Choices(tuple(map(str, LegalForce)), label_prefix="body-legal-force"),
         when=lambda answers: find_quorum(answers) is not None,
         tell=Tell.NEVER,
     )
     return replace(
         question,
-        label_prefix="body-legal-force",
         display=lambda force: FORCE_LABELS[LegalForce(force)],
         suggest=lambda answers: Suggestions(hint=find_quorum(answers)),
         look_up=_look_up_quorums,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
 
@@ -15,7 +16,9 @@ from bot.features.assembly.models import (
     VotingTerms,
 )
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Draft, Form, ParseContext, Question, Tell
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Choices, ParseContext, Question, Tell
 from bot.framework.forms.questions import YES, in_user_language, picked_ids, to_picked, yes_or_no
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
@@ -86,9 +89,11 @@ def picked_body_id(answers: Answers, key: str) -> int:
     return int(answers.get(key) or ASSEMBLY_ID)
 
 
-def _rule_question(key: str, choices: tuple[str, ...], default: str) -> Question:
+def _rule_question(
+    key: str, choices: tuple[str, ...], default: str, hints: Mapping[str, Text] = {}
+) -> Question:
     return questions.choice_question(
-        key, tuple(map(str, choices)), default=str(default), tell=Tell.ALWAYS
+        key, Choices(tuple(map(str, choices)), hints=hints), default=str(default), tell=Tell.ALWAYS
     )
 
 
@@ -166,10 +171,7 @@ BODY_FORM = Form(
             ),
             _DEFAULTS.terms.threshold,
         ),
-        replace(
-            _rule_question(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),
-            choice_hints=_BASE_HINTS,
-        ),
+        _rule_question(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base, _BASE_HINTS),
         _days_question(NOTICE_DAYS, 0, MAX_NOTICE_DAYS, _DEFAULTS.notice_days),
         _days_question(BALLOT_DAYS, 1, MAX_BALLOT_DAYS, _DEFAULTS.min_ballot_days),
         _legal_force_question(_DEFAULTS.terms.legal_force),

@@ -21,7 +21,7 @@ from bot.features.home.views import menu_button
 from bot.framework.callbacks import LongJob
 from bot.framework.dates import local_day, month_and_year, with_days_as_details
 from bot.framework.feature import BallotSubject, Feature, MenuSection
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.menu import list_tabs

@@ -17,7 +17,7 @@ from bot.features.decisions.callbacks import WithdrawDissent
 from bot.features.decisions.views import dissent_text, list_dissents, list_item_roll_ids
 from bot.framework.acting import FIELD, Acting, ActingFor
 from bot.framework.callbacks import Callback
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import single_question_form
 from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind

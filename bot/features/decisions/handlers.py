@@ -24,7 +24,8 @@ from bot.features.decisions.wording import (
 from bot.features.roadmap import news
 from bot.features.roadmap.services import label_confirmation
 from bot.framework.feature import Feature, MenuSection, merge_features
-from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
 from bot.framework.forms.questions import in_user_language, pick, picked_ids
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission

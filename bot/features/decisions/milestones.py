@@ -12,7 +12,8 @@ from bot.features.roadmap import forms, services
 from bot.features.roadmap.callbacks import ShowActionItem
 from bot.features.roadmap.cards import reached_card
 from bot.features.roadmap.models import Milestone
-from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
 from bot.framework.forms.questions import pick
 from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission

@@ -11,7 +11,9 @@ from bot.features.home.models import INN_COUNTRY, ClusterSettings
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import pickers, questions
-from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft, Form, Widget
+from bot.framework.forms.draft import HIDDEN_KEY, PRESET_KEY, Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Widget
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.views import answer_facts

@@ -13,7 +13,8 @@ from bot.framework.callbacks import Callback
 from bot.framework.dates import by_deadline, local_day, short_day, until_time, was_due
 from bot.framework.email_links import NO_SUBJECT
 from bot.framework.feature import PRIORITY_AT_RISK, Task, TaskProvider
-from bot.framework.forms.engine import Draft, Form
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.form import Form
 from bot.framework.forms.services import list_resumable_drafts
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
 from bot.framework.request import Context, Request

@@ -18,7 +18,8 @@ from zoneinfo import ZoneInfo
 
 from bot.features.home import places, weekly_note
 from bot.framework.confirmation import Confirmation
-from bot.framework.forms.engine import QuestionNeededError, Widget
+from bot.framework.forms.engine import QuestionNeededError
+from bot.framework.forms.question_types import Widget
 from bot.framework.forms.text_keys import label_key
 from bot.framework.i18n import Language, Translator
 from bot.framework.records import copies, editing, history

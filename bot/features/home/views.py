@@ -8,7 +8,7 @@ from bot.features.home import callbacks
 from bot.features.home.commands import describe_command
 from bot.framework.app_context import AppContext
 from bot.framework.feature import MenuEntry
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
 from bot.framework.i18n import LANGUAGE_LABELS, Language
 from bot.framework.request import Request

@@ -6,7 +6,9 @@ from dataclasses import replace
 
 from bot.features.inbox.models import MAX_TEXT_CHARS
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Question
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Question, TextRules
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.screen import Text, Value
@@ -20,7 +22,7 @@ ANSWER_FILES = "inbox_answer_files"
 
 def _text(key: str) -> Question:
     question = questions.formatted_text(key, limit=MAX_TEXT_CHARS)
-    return replace(question, max_page_chars=MAX_TEXT_CHARS)
+    return replace(question, text=TextRules(max_page_chars=MAX_TEXT_CHARS))
 
 
 ITEM_FORM = Form(

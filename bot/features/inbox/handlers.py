@@ -14,7 +14,7 @@ from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.framework import dates
 from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
-from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import fit_to_form, open_form_to_read, show_open_form, show_step
 from bot.framework.invitation_links import mask_invitations

@@ -20,7 +20,7 @@ from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout.keyboard import fill_rows
 from bot.framework.dates import local_day
-from bot.framework.forms.engine import Form
+from bot.framework.forms.form import Form
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies

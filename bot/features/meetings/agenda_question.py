@@ -14,7 +14,8 @@ from bot.features.meetings.agenda.parser import (
     parse_edited_agenda,
     parse_item,
 )
-from bot.framework.forms.engine import Answers, ParseContext, Question, Widget
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.question_types import ParseContext, Question, TextRules, Widget
 from bot.framework.forms.questions import ORIGINAL_TEXT_KEY, left_out_text
 from bot.framework.screen import Text
 from bot.lib.parsing.text import paragraph_parser
@@ -127,5 +128,5 @@ AGENDA_QUESTION = Question(
     parse_many=_apply_text,
     display=_display,
     notes=_list_left_out,
-    correction_hint=Text("meeting-agenda-how-to-correct"),
+    text=TextRules(correction_hint=Text("meeting-agenda-how-to-correct")),
 )

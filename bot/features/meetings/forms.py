@@ -26,15 +26,16 @@ from bot.features.meetings.reading.places import is_same_place
 from bot.features.meetings.rules import GuestLine
 from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    ASKED_KEY,
-    Answers,
-    Draft,
-    Form,
+from bot.framework.forms.draft import ASKED_KEY, Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import (
+    Choices,
     ParseContext,
+    Picker,
     Question,
     Suggestions,
     Tell,
+    TextRules,
     Widget,
 )
 from bot.framework.forms.questions import Condition, to_picked_id
@@ -279,13 +280,12 @@ def _can_pick_herself(request: Request) -> bool:
 
 
 def _pick_officer(key: str) -> Question:
-    picker = questions.pick(
-        key,
-        options=_list_people,
+    people = Picker(
+        _list_people,
         labels=lambda context: _list_people(context, with_former=True),
-        optional=True,
+        is_known_to_have_options=_can_pick_herself,
     )
-    return replace(picker, is_known_to_have_options=_can_pick_herself)
+    return replace(questions.pick(key, optional=True), picker=people)
 
 
 def _echo(request: Request, draft: Draft) -> Value:
@@ -328,9 +328,18 @@ _FORMAT_ECHOES: dict[str, Text] = {
     MeetingFormat.ONLINE: Text("meeting-mode-online"),
     MeetingFormat.BOTH: Text("meeting-hall-and-online"),
 }
+
+
+def _offers_format(choice: str, answers: Answers) -> bool:
+    return choice != MeetingFormat.HALL or not _offers_hall(answers)
+
+
 _FORMAT_QUESTION = replace(
-    questions.choice_question(FORMAT, tuple(map(str, MeetingFormat)), tell=Tell.ALWAYS),
-    label_prefix="meeting-mode",
+    questions.choice_question(
+        FORMAT,
+        Choices(tuple(map(str, MeetingFormat)), label_prefix="meeting-mode"),
+        tell=Tell.ALWAYS,
+    ),
     display=lambda value: _FORMAT_ECHOES[value],
 )
 
@@ -345,7 +354,7 @@ MEETING_FORM = Form(
             widget=Widget.DATETIME,
             display=datetime.fromisoformat,
             parse_many=apply_start,
-            hour_hint_key="meeting-hour-hint",
+            text=TextRules(hour_hint_key="meeting-hour-hint"),
             chat_prompt=_ask_where_to_move,
             tell=Tell.ALWAYS,
         ),
@@ -362,9 +371,7 @@ MEETING_FORM = Form(
         replace(
             _FORMAT_QUESTION,
             parse_many=_apply_format,
-            offers=lambda choice, answers: (
-                choice != MeetingFormat.HALL or not _offers_hall(answers)
-            ),
+            choices=replace(_FORMAT_QUESTION.choices, offers=_offers_format),
             suggest=_suggest_other_hall,
         ),
         _where_question(PLACE, _parse_place, _has_hall),

@@ -40,7 +40,8 @@ from bot.features.polls.models import Poll
 from bot.features.polls.tally import find_meeting_id
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
-from bot.framework.forms.engine import PRESET_KEY, Answers, Draft, ParseContext, merge
+from bot.framework.forms.draft import PRESET_KEY, Answers, Draft, merge
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults

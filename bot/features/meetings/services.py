@@ -45,7 +45,7 @@ from bot.features.meetings.attendance.views import rsvp_options
 from bot.features.meetings.rules import GuestLine
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
 from bot.features.roadmap.template import describe_following_steps, follow_moved_meeting
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies, editing, responses
 from bot.framework.records.corrections import name_changes

@@ -21,7 +21,7 @@ from bot.features.roadmap.forms import ITEM_FORM
 from bot.features.roadmap.models import select_open
 from bot.framework.callbacks import Callback
 from bot.framework.dates import short_day
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise
 from bot.framework.records.declaration import type_of

@@ -12,7 +12,8 @@ from bot.features.minutes.content import collect, collect_outline, name_person, 
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.forms import engine
-from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form
+from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft, merge
+from bot.framework.forms.form import Form
 from bot.framework.forms.questions import yes_or_no
 from bot.framework.forms.services import save_and_show_step
 from bot.framework.request import Request
@@ -106,8 +107,8 @@ def _follow_officers(request: Request, state: MinutesState, answers: Answers) ->
     if chair != earlier_chair and not has_chosen_signer:
         state = replace(state, meeting=forms.with_officers(state.meeting, answers))
         updates[forms.SIGNER] = _propose_signer(request, state, content)
-    answers = engine.merge(answers, updates)
-    return engine.merge(answers, officers.ask_for_names(request, content, answers))
+    answers = merge(answers, updates)
+    return merge(answers, officers.ask_for_names(request, content, answers))
 
 
 def _propose_signer(request: Request, state: MinutesState, content: Content) -> str | None:
@@ -173,7 +174,7 @@ def check_typo(request: Request, draft: Draft, _answer: str) -> Screen | None:
     meeting = request.store.meetings.get(draft.subject)
     wrong = draft.answers.get(forms.WRONG)
     if wrong and not typos.list_matches(request, meeting, wrong):
-        draft = replace(draft, answers=engine.merge(draft.answers, {forms.WRONG: None}))
+        draft = replace(draft, answers=merge(draft.answers, {forms.WRONG: None}))
         draft = engine.jump_to_question(forms.TYPO_FORM, draft, forms.WRONG)
         refusal = Refusal("minutes-typo-not-found", text=wrong)
         return save_and_show_step(request, draft, refusal=refusal)
@@ -189,4 +190,4 @@ def check_typo(request: Request, draft: Draft, _answer: str) -> Screen | None:
     updates: dict[str, str | None] = {forms.IS_NEWS: yes_or_no(state.is_news(content))}
     if updates[forms.IS_NEWS] != draft.answers[forms.IS_NEWS]:
         updates[forms.SIGNER] = _propose_signer(request, state, content)
-    return _continue_with(request, forms.TYPO_FORM, draft, engine.merge(draft.answers, updates))
+    return _continue_with(request, forms.TYPO_FORM, draft, merge(draft.answers, updates))

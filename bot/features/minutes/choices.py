@@ -12,7 +12,7 @@ from bot.features.minutes.content import collect_present
 from bot.features.minutes.models import Content
 from bot.features.minutes.phrases import Phrases
 from bot.features.minutes.printed import Corrections, find_basis, keep_printed
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.request import Request
 from bot.framework.screen import Text
 

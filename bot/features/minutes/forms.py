@@ -15,16 +15,9 @@ from bot.features.assembly.models import Meeting
 from bot.features.minutes import chairs, signers
 from bot.features.minutes.content import collect_outline, minutes_date
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    Answers,
-    Draft,
-    Form,
-    ParseContext,
-    Question,
-    Suggestions,
-    Widget,
-    list_hidden_keys,
-)
+from bot.framework.forms.draft import Answers, Draft, list_hidden_keys
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Picker, Question, Suggestions, Widget
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Text, lines
 from bot.lib.parsing.datetimes import parse_period
@@ -189,7 +182,8 @@ def _pick_person(key: str, options: Callable[[Context, int], dict[int, str]]) ->
     def find_typed_name(answers: Answers) -> str | None:
         return list_typed_names(answers).get(answers.get(key, ""))
 
-    return replace(questions.pick(key, subject_options=options), find_new_label=find_typed_name)
+    people = Picker(subject_options=options, find_new_label=find_typed_name)
+    return replace(questions.pick(key), picker=people)
 
 
 def _name_meeting(request: Request, draft: Draft) -> Text:

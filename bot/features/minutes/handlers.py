@@ -65,7 +65,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import short_day
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, MenuSection, Task
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import NO, SCAN_EXTENSIONS, YES
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback

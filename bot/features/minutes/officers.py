@@ -12,7 +12,7 @@ from dataclasses import replace
 from bot.features.minutes import forms
 from bot.features.minutes.content import name_person
 from bot.features.minutes.models import Content, Participant
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.request import Request
 from bot.lib.parsing.person_names import is_full_name
 

@@ -33,7 +33,7 @@ from bot.features.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.minutes.wording import count_unfilled_seats, hours_text
 from bot.features.people.reachability import describe_audience, warn_of_unreached
 from bot.framework.forms.callbacks import EditAnswer
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import Rehearsal, commonest_notice
 from bot.framework.forms.reviews import Review

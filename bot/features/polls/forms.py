@@ -16,16 +16,16 @@ from bot.features.polls import rules
 from bot.features.polls.models import Poll
 from bot.features.polls.wording import option_labels
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    Answers,
-    Draft,
-    Form,
+from bot.framework.forms.draft import Answers, Draft, list_hidden_keys
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import (
+    Choices,
     ParseContext,
     Question,
     Suggestions,
     Tell,
+    TextRules,
     Widget,
-    list_hidden_keys,
 )
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context, Request
@@ -251,7 +251,7 @@ POLL_FORM = Form(
             _parse_dates,
             when=_asks_for_dates,
             widget=Widget.TEXTAREA,
-            is_dated_list=True,
+            text=TextRules(is_dated_list=True),
             display=_display_dates,
             suggest=partial(_explain_editing, DATES),
             tell=Tell.ALWAYS,
@@ -269,8 +269,7 @@ POLL_FORM = Form(
         Question(
             DEADLINE,
             _parse_deadline,
-            choices=(USUAL,),
-            label_prefix="poll-until",
+            choices=Choices((USUAL,), label_prefix="poll-until"),
             widget=Widget.DATETIME,
             display=_display_deadline,
             resolve=_resolve_deadline,

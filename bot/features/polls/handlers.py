@@ -22,7 +22,7 @@ from bot.features.polls.models import Poll
 from bot.framework.acting import Acting, ActingFor, list_response
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review

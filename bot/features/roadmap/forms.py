@@ -14,15 +14,15 @@ from bot.features.roadmap.models import ActionItem, Phase, Report
 from bot.features.roadmap.rows import MAX_ROWS, Row, read_rows, split_rows
 from bot.features.roadmap.rules import TemplateRole
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    PRESET_KEY,
-    Answers,
-    Draft,
-    Form,
+from bot.framework.forms.draft import PRESET_KEY, Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import (
+    Choices,
     ParseContext,
     Question,
     Suggestions,
     Tell,
+    TextRules,
     Widget,
 )
 from bot.framework.forms.questions import in_user_language, to_picked_id
@@ -119,13 +119,8 @@ def _list_people_with_organisations(context: Context) -> dict[int, str]:
 
 
 def _ask_for_assignee(kinds: tuple[str, ...]) -> Question:
-    return replace(
-        questions.choice_question(ASSIGNEE, kinds, tell=Tell.NEVER),
-        choice_pickers={
-            AssigneeKind.ORGANISATION.value: ORGANISATION,
-            AssigneeKind.PERSON.value: PERSON,
-        },
-    )
+    pickers = {AssigneeKind.ORGANISATION.value: ORGANISATION, AssigneeKind.PERSON.value: PERSON}
+    return questions.choice_question(ASSIGNEE, Choices(kinds, pickers=pickers), tell=Tell.NEVER)
 
 
 def _parse_any_date(text: str, context: ParseContext) -> str:
@@ -346,7 +341,7 @@ ITEM_FORM = Form(
             TEXT,
             _parse_text_or_rows,
             widget=Widget.TEXTAREA,
-            is_dated_list=True,
+            text=TextRules(is_dated_list=True),
             prompt_key=lambda _: "action_rows",
         ),
         _unless_list(replace(_OWNER_QUESTION, default=AssigneeKind.NOBODY.value)),

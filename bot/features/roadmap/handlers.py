@@ -37,8 +37,9 @@ from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection, merge_features
-from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, ParseContext
+from bot.framework.forms.draft import HIDDEN_KEY, PRESET_KEY, Answers
 from bot.framework.forms.fields import as_typed
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.questions import list_participants
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review

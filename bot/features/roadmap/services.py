@@ -11,7 +11,7 @@ from bot.features.roadmap import forms, lifecycle, news, pasted_plan, rules
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
 from bot.framework.acting import ActingFor
 from bot.framework.dates import short_day
-from bot.framework.forms.engine import SILENT_KEY, Answers, Draft
+from bot.framework.forms.draft import SILENT_KEY, Answers, Draft
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING
 from bot.features.roadmap import forms, lifecycle, past_events, rules, services
 from bot.features.roadmap.models import SOON, ActionItem, ActionItemStage, State
 from bot.features.roadmap.rules import StepDate
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import picked_id, picked_ids
 from bot.framework.records import editing
 from bot.framework.request import Context, Request

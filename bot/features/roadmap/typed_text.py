@@ -13,7 +13,7 @@ from bot.features.roadmap import forms, rules
 from bot.features.roadmap.callbacks import ChooseReachedAfterMessage, MarkReachedAfterMessage
 from bot.features.roadmap.models import ActionItem, select_open
 from bot.framework.dates import short_day
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.services import open_form_with_defaults, show_open_form
 from bot.framework.permissions import Permission
 from bot.framework.request import Request

@@ -8,7 +8,8 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from bot.framework.forms.engine import Form, ParseContext
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.date_checks import MessageDates, fix_days, has_passed_since, survey_dates
 from bot.lib.parsing.date_tokens import tokenise

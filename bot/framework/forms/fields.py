@@ -7,16 +7,9 @@ from contextlib import suppress
 from datetime import datetime, tzinfo
 from functools import partial
 
-from bot.framework.forms.engine import (
-    HIDDEN_KEY,
-    Answers,
-    Draft,
-    Form,
-    InputKind,
-    Question,
-    Tell,
-    Widget,
-)
+from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind, Question, Tell, Widget
 from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls, strip_html
 
 _MAX_UNFOLDED_OPTIONAL_FIELDS = 10
@@ -76,7 +69,7 @@ def find_choice_condition(
     form: Form, question: Question, choice: str, answers: Answers
 ) -> Mapping[str, list[str]]:
     """Return {key: choices} under which a question offers a choice; {} if no choice affects it."""
-    return _find_enabling(form, question, partial(question.offers, choice), answers)
+    return _find_enabling(form, question, partial(question.choices.offers, choice), answers)
 
 
 def find_condition(form: Form, question: Question, answers: Answers) -> Mapping[str, list[str]]:

@@ -8,7 +8,9 @@ from datetime import date, datetime, time
 
 from bot.framework import dates
 from bot.framework.forms import callbacks, views
-from bot.framework.forms.engine import TYPED_DAY_KEY, Draft, Form, ParseContext, Question
+from bot.framework.forms.draft import TYPED_DAY_KEY, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question
 from bot.framework.request import Request
 from bot.framework.screen import Button, Capitalised, Screen, Text, screen
 from bot.lib.refusal import Refusal, is_refused
@@ -24,7 +26,7 @@ def hour_screen(
     prompt = Text.of(
         "form-hour",
         day=Capitalised(dates.weekday_and_day(request, day)),
-        hint=Text(question.hour_hint_key),
+        hint=Text(question.text.hour_hint_key),
     )
     offers: list[tuple[Text, time, int]] = []
     with suppress(ValueError):  # there is no answer yet, or it is a choice such as "now"

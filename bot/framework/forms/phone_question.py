@@ -5,7 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 
-from bot.framework.forms.engine import Answers, ParseContext, Question, Widget
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.question_types import ParseContext, Question, Widget
 from bot.framework.phones import phone_text
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone, split_off_contacts
 

@@ -3,22 +3,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.framework.chat_layout.keyboard import MAX_OPTION_ROWS
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.forms import callbacks, views
-from bot.framework.forms.engine import (
-    Answers,
-    Draft,
-    Form,
-    InputKind,
-    Question,
-    Widget,
-    also_offered_key,
-    applicable_questions,
-)
+from bot.framework.forms.draft import Answers, Draft, also_offered_key
+from bot.framework.forms.engine import applicable_questions
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Exclusion, InputKind, Picker, Question, Widget
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Closing, Row, Screen, Table, Text, screen
@@ -29,23 +23,41 @@ from bot.lib.refusal import Refusal
 MAX_FITTING_SHOWN = 4
 MAX_NAMES_SHOWN = 30
 _MAX_QUOTED_CHARS = 200
+_NO_PICKER = Picker()
 
 
 def list_options(context: Context, question: Question, subject: int) -> Mapping[int, str]:
     """Return {id: label} of what can be picked; {} for any other kind of question."""
-    if question.subject_options:
-        return question.subject_options(context, subject)
-    if question.options:
-        return question.options(context)
+    picker = _picker_of(question)
+    if picker.subject_options:
+        return picker.subject_options(context, subject)
+    if picker.options:
+        return picker.options(context)
     return {}
+
+
+def list_exclusions(context: Context, question: Question) -> Sequence[Exclusion]:
+    return _picker_of(question).exclusions(context)
+
+
+def describe_options(
+    context: Context, question: Question, ids: Collection[int]
+) -> Mapping[int, str]:
+    return _picker_of(question).describe_options(context, ids)
+
+
+def _picker_of(question: Question) -> Picker:
+    """Return its picker, or one without options for any other kind of question."""
+    return question.picker or _NO_PICKER
 
 
 def list_draft_options(context: Context, question: Question, draft: Draft) -> dict[int, str]:
     """Return the options, and after them the former ones that the form has opened with."""
     options = dict(list_options(context, question, draft.subject))
     former_ids = picked_ids(draft.answers.get(also_offered_key(question.key), ""))
-    if former_ids and question.labels:
-        for option_id, label in question.labels(context).items():
+    list_labels = _picker_of(question).labels
+    if former_ids and list_labels:
+        for option_id, label in list_labels(context).items():
             if option_id in former_ids:
                 options[option_id] = label
     return options
@@ -54,7 +66,7 @@ def list_draft_options(context: Context, question: Question, draft: Draft) -> di
 def list_offered(context: Context, question: Question, draft: Draft) -> Mapping[int, str]:
     """Return the options without those that the draft's other answers rule out."""
     options = list_draft_options(context, question, draft)
-    for exclusion in question.exclusions(context):
+    for exclusion in list_exclusions(context, question):
         if exclusion.applies(draft.answers):
             for option_id in exclusion.ids:
                 options.pop(option_id, None)
@@ -63,9 +75,9 @@ def list_offered(context: Context, question: Question, draft: Draft) -> Mapping[
 
 def in_words(context: Context, question: Question, value: str, subject: int = 0) -> str:
     """Replace the ids of a picker or the references of files with names; keep other answers."""
-    if question.is_picker:
-        if question.labels:
-            labels = question.labels(context)
+    if question.picker:
+        if question.picker.labels:
+            labels = question.picker.labels(context)
         else:
             labels = list_options(context, question, subject)
         names = [labels.get(option_id, f"#{option_id}") for option_id in picked_ids(value)]
@@ -87,7 +99,7 @@ def answers_in_words(
     """Apply `in_words` to all answers, for showing them."""
     readable = dict(answers)
     for question in form.questions:
-        if new_label := question.find_new_label(answers):
+        if new_label := _picker_of(question).find_new_label(answers):
             readable[question.key] = new_label
         elif question.resolve and question.key in answers:
             readable[question.key] = question.resolve(context, answers)
@@ -115,7 +127,7 @@ def find_stale_answer(context: Context, form: Form, draft: Draft) -> StaleAnswer
         if not question.is_picker:
             continue
         ids = set(picked_ids(draft.answers.get(question.key, "")))
-        for exclusion in question.exclusions(context):
+        for exclusion in list_exclusions(context, question):
             excluded_ids = ids.intersection(exclusion.ids)
             if form.is_edit and exclusion.applies(draft.initial_answers):
                 excluded_ids -= set(picked_ids(draft.initial_answers.get(question.key, "")))

@@ -11,10 +11,14 @@ from functools import partial
 from itertools import groupby
 from zoneinfo import ZoneInfo
 
-from bot.framework.forms.engine import (
-    Form,
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import (
+    Choices,
+    Exclusion,
+    FileRules,
     InputKind,
     ParseContext,
+    Picker,
     Question,
     Tell,
     Widget,
@@ -37,6 +41,7 @@ YES = "yes"
 NO = "no"
 """The two answers of a switch."""
 
+YES_OR_NO = Choices((YES, NO), label_prefix="switch")
 _SWITCH_LABELS = {YES: Text("switch-yes"), NO: Text("switch-no")}
 
 NOW = "now"
@@ -126,7 +131,7 @@ def single_question_form(
 
 def choice_question(
     key: str,
-    choices: tuple[str, ...],
+    choices: tuple[str, ...] | Choices,
     *,
     when: Condition = always_ask,
     default: str | None = None,
@@ -134,9 +139,12 @@ def choice_question(
 ) -> Question:
     """Build a question answered with one of several buttons.
 
-    The choice "ooo" of the key "legal_form" is labelled by the locale message `legal-form-ooo`.
+    The choice "ooo" of the key "legal_form" is labelled by the locale message `legal-form-ooo`,
+    unless `Choices.label_prefix` is given.
     """
-    label_prefix = key.replace("_", "-")
+    if not isinstance(choices, Choices):
+        choices = Choices(choices)
+    label_prefix = choices.label_prefix or key.replace("_", "-")
 
     def parse(chosen: str, _context: ParseContext) -> str:
         if chosen not in choices:
@@ -146,9 +154,8 @@ def choice_question(
     return Question(
         key,
         parse,
-        choices=choices,
+        choices=replace(choices, label_prefix=label_prefix),
         widget=Widget.RADIO,
-        label_prefix=label_prefix,
         when=when,
         display=lambda value: Text(f"{label_prefix}-{value}"),
         default=default,
@@ -160,9 +167,8 @@ def switch(key: str, *, default: bool, tell: Tell = Tell.ON_REQUEST) -> Question
     """Build a checkbox, whose answer is YES or NO. In a chat its button flips it at once."""
     default_answer = yes_or_no(default)
     return replace(
-        choice_question(key, (YES, NO), default=default_answer, tell=tell),
+        choice_question(key, YES_OR_NO, default=default_answer, tell=tell),
         widget=Widget.SWITCH,
-        label_prefix="switch",
         display=lambda value: _SWITCH_LABELS[value],
     )
 
@@ -174,6 +180,7 @@ def pick(  # noqa: PLR0913 - named options
     subject_options: Callable[[Context, int], Mapping[int, str]] | None = None,
     labels: Callable[[Context], Mapping[int, str]] | None = None,
     describe_options: Callable[[Context, Collection[int]], Mapping[int, str]] = lambda *_: {},
+    exclusions: Callable[[Context], Sequence[Exclusion]] = lambda _context: (),
     many: bool = False,
     optional: bool = False,
     when: Condition = always_ask,
@@ -210,10 +217,7 @@ def pick(  # noqa: PLR0913 - named options
         when=when,
         optional=optional,
         default=default,
-        options=options,
-        subject_options=subject_options,
-        labels=labels,
-        describe_options=describe_options,
+        picker=Picker(options, subject_options, labels, describe_options, exclusions),
         tell=tell,
     )
 
@@ -422,8 +426,7 @@ def now_or_later(key: str) -> Question:
     return Question(
         key,
         parse,
-        choices=(NOW,),
-        label_prefix="send-time",
+        choices=Choices((NOW,), label_prefix="send-time"),
         widget=Widget.DATETIME,
         display=display,
         default=NOW,
@@ -444,7 +447,7 @@ def file_question(
         when=when,
         optional=optional,
         input_kind=InputKind.FILE,
-        file_extensions=extensions,
+        files=FileRules(extensions),
     )
 
 

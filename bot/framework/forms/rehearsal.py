@@ -17,7 +17,7 @@ from itertools import chain
 from bot.framework.confirmation import start_watches
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.policies import form_object_ids
 from bot.framework.records.copies import UPDATE_POSTS_JOB
 from bot.framework.rendering import Viewport

@@ -9,7 +9,9 @@ from typing import NamedTuple
 from bot.framework.chat_layout.pages import MAX_ITEMS_PER_PAGE
 from bot.framework.feature import FormRoute
 from bot.framework.forms import callbacks, engine, pickers, text_keys, views
-from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Question, Widget
 from bot.framework.forms.questions import YES
 from bot.framework.forms.rehearsal import CardChooser, Outgoing, QuotedCard
 from bot.framework.i18n import restore_links

@@ -13,7 +13,19 @@ from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, hour_step, pickers, reading, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
-from bot.framework.forms.engine import Draft, Form, Question, Widget
+from bot.framework.forms.draft import (
+    HIDDEN_KEY,
+    LATE_KEY,
+    TYPED_DAY_KEY,
+    WAITING_KEY,
+    WARNED_KEY,
+    Answers,
+    Draft,
+    ShownReview,
+    merge,
+)
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Question, Widget
 from bot.framework.forms.rehearsal import Outgoing, rehearse, rehearse_consequences
 from bot.framework.i18n import match_label, refusal_text
 from bot.framework.policies import authorise_form, form_object_ids
@@ -68,8 +80,8 @@ def open_form_with_defaults(
     form = route.form
     initial = _initial_answers(request, route, subject)
     given = dict(answers or {})
-    if engine.HIDDEN_KEY in given:
-        given[engine.HIDDEN_KEY] += f" {initial.get(engine.HIDDEN_KEY, '')}"
+    if HIDDEN_KEY in given:
+        given[HIDDEN_KEY] += f" {initial.get(HIDDEN_KEY, '')}"
     draft = engine.new_draft(form, subject_id=subject, answers=given, initial=initial)
     saved = request.store.drafts.find(request.actor.id, form.name, subject)
     if saved and saved.has_changes and not answers:
@@ -120,8 +132,8 @@ def open_form_to_read(
     if saved and saved.answers.get(reading.TEXTS_KEY) == texts:  # as after a double tap
         draft = saved
     elif saved and saved.has_changes:
-        answers = engine.merge(draft.answers, {_SOURCE_KEY: source.key if source else None})
-        waiting = {**saved.answers, engine.WAITING_KEY: json.dumps(answers)}
+        answers = merge(draft.answers, {_SOURCE_KEY: source.key if source else None})
+        waiting = {**saved.answers, WAITING_KEY: json.dumps(answers)}
         saved = replace(saved, answers=waiting)
         request.store.drafts.save(request.actor.id, saved, request.now, is_open=False)
         return views.saved_draft_screen(form, saved).marked(route.marker(request)).as_note()
@@ -138,7 +150,7 @@ def open_form_to_read(
 def start_over(request: Request, draft: Draft) -> Screen:
     """Delete a draft and open the same form with its initial answers, or a new message's."""
     request.store.drafts.delete(request.actor.id, draft)
-    answers = json.loads(draft.answers.get(engine.WAITING_KEY, "{}"))
+    answers = json.loads(draft.answers.get(WAITING_KEY, "{}"))
     source_key = answers.pop(_SOURCE_KEY, "")
     form = request.app.forms[draft.form].form
     step = open_form_with_defaults(request, form, draft.subject, answers)
@@ -149,7 +161,7 @@ def start_over(request: Request, draft: Draft) -> Screen:
     return step
 
 
-def prepare_draft(request: Request, form_name: str, subject: int, answers: engine.Answers) -> Draft:
+def prepare_draft(request: Request, form_name: str, subject: int, answers: Answers) -> Draft:
     """Save a draft for the buttons of another screen, without opening it: typed text passes it by.
 
     Raises:
@@ -210,13 +222,13 @@ def fit_to_form(request: Request, draft: Draft) -> Draft:
 
 
 def _preset_picker(
-    request: Request, form: Form, question: Question, initial: engine.Answers, subject: int
+    request: Request, form: Form, question: Question, initial: Answers, subject: int
 ) -> dict[str, str]:
     """Hide an optional picker that has no options, and take the only option of a required one.
 
     An edit asks even then: it saves only what differs from the initial answers.
     """
-    if question.optional and question.is_known_to_have_options(request):
+    if question.optional and question.picker and question.picker.is_known_to_have_options(request):
         return {}
     options = pickers.list_options(request, question, subject)
     if question.optional:
@@ -232,7 +244,7 @@ def _preset_picker(
 
 
 def _hide_if_no_other_option(
-    request: Request, question: Question, initial: engine.Answers, subject: int
+    request: Request, question: Question, initial: Answers, subject: int
 ) -> dict[str, str]:
     """Hide a picker that offers nothing but its default. Its answer is then not submitted."""
     ids = {str(option_id) for option_id in pickers.list_options(request, question, subject)}
@@ -241,10 +253,10 @@ def _hide_if_no_other_option(
     return {}
 
 
-def _hide(question: Question, answers: engine.Answers) -> dict[str, str]:
+def _hide(question: Question, answers: Answers) -> dict[str, str]:
     """Return the change to the answers that adds a question to the hidden ones."""
-    hidden_keys = answers.get(engine.HIDDEN_KEY, "")
-    return {engine.HIDDEN_KEY: f"{hidden_keys} {question.key}"}
+    hidden_keys = answers.get(HIDDEN_KEY, "")
+    return {HIDDEN_KEY: f"{hidden_keys} {question.key}"}
 
 
 def save_draft(request: Request, draft: Draft) -> bool:
@@ -271,7 +283,7 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
         restored = None
         if form.is_edit and draft.answers[key] != draft.initial_answers.get(key):
             restored = draft.initial_answers.get(key)  # so that "Back" keeps the record's value
-        draft = replace(draft, answers=engine.merge(draft.answers, {key: restored}))
+        draft = replace(draft, answers=merge(draft.answers, {key: restored}))
         draft = engine.jump_to_question(form, draft, key)
     interrupted_another = save_draft(request, draft)
     response = show_step(request, draft, refusal=refusal)
@@ -308,7 +320,7 @@ def show_step(
         step = show_confirmation(request, draft)
     elif question.is_picker:
         step = pickers.picker_screen(request, form, draft, question, only_ids)
-    elif engine.TYPED_DAY_KEY in draft.answers:
+    elif TYPED_DAY_KEY in draft.answers:
         step = hour_step.hour_screen(request, form, draft, question, refusal)
         step = step.append(*reading.explain_doubt(request, form, draft))
     elif question.is_file_list:
@@ -316,7 +328,7 @@ def show_step(
     else:
         unusable = form.find_unusable_choices(request, draft)
         choices = [choice for choice in question.choices if (question.key, choice) not in unusable]
-        question = replace(question, choices=tuple(choices))
+        question = replace(question, choices=replace(question.choices, values=tuple(choices)))
         step = views.question_screen(request, form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, form, draft, question))
         offers = reading.show_offers(request, form, draft)
@@ -342,12 +354,12 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
     review, digest = _draw_review(request, draft)
     if request.store.sql.read_only:
         return review
-    if engine.WARNED_KEY in draft.answers:  # or the review's button would count as the "Yes"
-        unwarned = replace(draft, answers=engine.merge(draft.answers, {engine.WARNED_KEY: None}))
+    if WARNED_KEY in draft.answers:  # or the review's button would count as the "Yes"
+        unwarned = replace(draft, answers=merge(draft.answers, {WARNED_KEY: None}))
         request.store.drafts.save(request.actor.id, unwarned, request.now, is_open=False)
     shown = request.store.drafts.find_review(request.actor.id, draft.version)
     if shown is None or not _reads_the_same(request, draft, shown, digest):
-        shown = engine.ShownReview(digest, request.now)
+        shown = ShownReview(digest, request.now)
         request.store.drafts.save_review(request.actor.id, draft.version, shown)
     return review
 
@@ -364,7 +376,7 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         preview = preview.append_buttons(views.leave_button(form, draft))
     elif route.warning:
         preview = route.warning(request, draft)
-    elif not form.needs_review and engine.LATE_KEY in draft.answers:
+    elif not form.needs_review and LATE_KEY in draft.answers:
         preview = reviews.review_late_answer(request, route, draft)
     if isinstance(preview, Screen):
         consequences = rehearse_consequences(request, route, draft)
@@ -399,7 +411,7 @@ def is_as_reviewed(request: Request, draft: Draft) -> bool:
     return _reads_the_same(request, draft, shown, digest)
 
 
-def _reads_the_same(request: Request, draft: Draft, shown: engine.ShownReview, digest: int) -> bool:
+def _reads_the_same(request: Request, draft: Draft, shown: ShownReview, digest: int) -> bool:
     """Compare a review that was shown with the present one, which has this digest.
 
     If they differ, it is drawn again for the time at which it was shown, so that the clock makes no
@@ -459,7 +471,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     question = engine.current_question(route.form, draft)
     if question and question.is_picker:
         return _pick_by_name(request, draft, question, text)
-    if engine.TYPED_DAY_KEY in draft.answers and text.isdecimal():
+    if TYPED_DAY_KEY in draft.answers and text.isdecimal():
         text = f"at {text}"  # after "At what time?", a number can only be an hour
     try:
         if question:
@@ -468,7 +480,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
                 return matches
         updated = engine.apply_answer(route.form, draft, text, now=request.local_now)
     except engine.PartlyReadError as refusal:
-        draft = replace(draft, answers=engine.merge(draft.answers, refusal.updates))
+        draft = replace(draft, answers=merge(draft.answers, refusal.updates))
         save_draft(request, draft)
         return show_step(request, draft, refusal=refusal)
     except HourNeededError as needed:
@@ -492,7 +504,7 @@ def _search_next_pickers(
     if text in question.choices or not any(map(str.isalnum, text)):
         return None
     questions = form.questions_by_key
-    for choice, key in question.choice_pickers.items():
+    for choice, key in question.choices.pickers.items():
         chosen = replace(draft, answers={**draft.answers, question.key: choice})
         if ids := pickers.find_options(pickers.list_offered(request, questions[key], chosen), text):
             chosen = engine.jump_to_question(form, chosen, key)
@@ -584,7 +596,7 @@ def apply_transition(
 def continue_form(request: Request, draft: Draft) -> Screen:
     """Save the draft and show its step, or submit it if it is complete and needs no review."""
     route = load_route(request, draft)
-    if draft.step != engine.REVIEW_STEP or engine.LATE_KEY in draft.answers:
+    if draft.step != engine.REVIEW_STEP or LATE_KEY in draft.answers:
         return save_and_show_step(request, draft)
     if route.form.needs_review or route.form.is_reviewed_if(request, draft):
         return save_and_show_step(request, draft)
@@ -613,7 +625,7 @@ def submit_reviewed(
             draft,
             is_silent=is_silent,
             is_reviewed=is_reviewed,
-            agreed_digest=int(draft.answers.get(engine.WARNED_KEY, 0)),
+            agreed_digest=int(draft.answers.get(WARNED_KEY, 0)),
         )
     if obstacle := check_complete_draft(request, route, draft):
         return replace(obstacle, alert=Text("press-outdated"), is_refusal=True)
@@ -646,7 +658,7 @@ def submit_draft(
             result = route.submit(request, submission)
     except UnconfirmedError as error:
         warned = engine.advance(route.form, draft)
-        warned = replace(warned, answers={**warned.answers, engine.WARNED_KEY: str(error.digest)})
+        warned = replace(warned, answers={**warned.answers, WARNED_KEY: str(error.digest)})
         save_draft(request, warned)
         if not is_reviewed:  # "Yes" must not rest on a review of earlier answers
             request.store.drafts.forget_review(request.actor.id, warned.version)
@@ -665,7 +677,7 @@ def check_complete_draft(request: Request, route: FormRoute, draft: Draft) -> Sc
     """Check the answers against the database; return the screen to show if one does not pass."""
     if stale := pickers.find_stale_answer(request, route.form, draft):
         key = stale.question.key
-        answers = engine.merge(draft.answers, {key: stale.remaining or None})
+        answers = merge(draft.answers, {key: stale.remaining or None})
         draft = engine.jump_to_question(route.form, replace(draft, answers=answers), key)
         return save_and_show_step(request, draft, refusal=stale.refusal)
     if _find_unusable_answer(request, draft):
@@ -680,7 +692,7 @@ def ask_needed_question(
     request: Request, draft: Draft, needed: engine.QuestionNeededError
 ) -> Screen:
     form = load_route(request, draft).form
-    draft = replace(draft, answers=engine.merge(draft.answers, needed.updates))
+    draft = replace(draft, answers=merge(draft.answers, needed.updates))
     return save_and_show_step(request, engine.advance(form, draft), refusal=needed.reason)
 
 

@@ -6,7 +6,9 @@ functions to find the messages that are missing or left over.
 
 from __future__ import annotations
 
-from bot.framework.forms.engine import Answers, Form, Question
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Question
 from bot.framework.screen import Text
 
 
@@ -20,7 +22,7 @@ def prompt_of(form: Form, question: Question, answers: Answers) -> Text:
 
 
 def choice_label(question: Question, choice: str) -> Text:
-    return question.choice_labels.get(choice) or Text(choice_key(question, choice))
+    return question.choices.labels.get(choice) or Text(choice_key(question, choice))
 
 
 def label_key(question_key: str) -> str:
@@ -49,7 +51,7 @@ def _prompt_name(form: Form, question: Question, answers: Answers) -> str:
 
 def choice_key(question: Question, choice: str) -> str:
     """Return the key of the label of one of a question's `choices`."""
-    return f"{question.label_prefix}-{choice}"
+    return f"{question.choices.label_prefix}-{choice}"
 
 
 def submit_key(form: Form) -> str:

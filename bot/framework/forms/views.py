@@ -7,7 +7,9 @@ from dataclasses import replace
 
 from bot.framework.callbacks import Callback
 from bot.framework.forms import callbacks, engine, text_keys
-from bot.framework.forms.engine import Answers, Draft, Form, Question
+from bot.framework.forms.draft import ASKED_KEY, WAITING_KEY, Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind, Question
 from bot.framework.i18n import refusal_text
 from bot.framework.phones import spell_out_extension
 from bot.framework.request import Request
@@ -42,7 +44,7 @@ def question_screen(
     if draft.answers.get(question.key):
         paragraphs.append(current_answer_text(question, draft.answers[question.key]))
         paragraphs += question.notes(draft.answers)
-        paragraphs.append(Closing(question.correction_hint))
+        paragraphs.append(Closing(question.text.correction_hint))
     paragraphs.append(Closing(question.suggest(draft.answers).hint))
     return screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
 
@@ -55,7 +57,7 @@ def with_resolved_choices(request: Request, question: Question, answers: Answers
     for choice in question.choices:
         answer = question.resolve(request, {**answers, question.key: choice})
         labels[choice] = Text.of("as-is", text=question.display(answer))
-    return replace(question, choice_labels=labels)
+    return replace(question, choices=replace(question.choices, labels=labels))
 
 
 def prompt_block(request: Request, form: Form, draft: Draft, question: Question) -> Block:
@@ -131,7 +133,7 @@ def display_answer(question: Question, answers: Mapping[str, str]) -> Text:
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     """Describe a draft that the user left, with buttons to resume, restart or delete it."""
     summary = Text.of("form-draft-changed-at", form=Capitalised(form.title), at=draft.changed_at)
-    restart_key = "form-use-new-text" if engine.WAITING_KEY in draft.answers else "form-start-over"
+    restart_key = "form-use-new-text" if WAITING_KEY in draft.answers else "form-start-over"
     restart = Button(Text(restart_key), callbacks.RestartForm(draft.version))
     buttons = [
         resume_draft_button(draft).as_primary(),
@@ -171,14 +173,14 @@ def current_answer_text(question: Question, value: str) -> Text:
     """Return the "Now: …" paragraph of a question; free text is formatted for tap-to-copy."""
     if value in question.choices:
         return Text.of("form-current", value=text_keys.choice_label(question, value))
-    if question.input_kind is engine.InputKind.FORMATTED:
+    if question.input_kind is InputKind.FORMATTED:
         return Text.of("form-current-text", value=Linkified(html_to_text_with_urls(value)))
-    if question.input_kind is engine.InputKind.FILE:
+    if question.input_kind is InputKind.FILE:
         return Text.of("form-current", value=Text("form-file-attached"))
     displayed = question.display(value)
     if not isinstance(displayed, str):
         return Text.of("form-current", value=displayed)
-    if question.input_kind is engine.InputKind.MESSAGE:
+    if question.input_kind is InputKind.MESSAGE:
         return Text.of("form-current-text", value=Linkified(displayed))
     return Text.of("form-current-line", value=Linkified(displayed))
 
@@ -198,11 +200,11 @@ def _question_buttons(
     buttons = list_suggestion(draft, refusal)
     for suggestion_id, (label, _answer) in index_suggestions(question, draft).items():
         buttons.append(_answer_button(draft, label, suggestion_id))
-    for choice in question.list_choices(draft.answers):
-        if question.offers(choice, draft.answers):
+    for choice in question.choices:
+        if question.choices.offers(choice, draft.answers):
             label = text_keys.choice_label(question, choice)
             button = _answer_button(draft, label, choice)
-            buttons.append(replace(button, hint=question.choice_hints.get(choice)))
+            buttons.append(replace(button, hint=question.choices.hints.get(choice)))
     return buttons + _list_navigation(form, draft, question)
 
 
@@ -221,15 +223,13 @@ def _list_navigation(form: Form, draft: Draft, question: Question) -> list[Butto
     has_answer = bool(draft.answers.get(draft.step))
     buttons = []
     # Where she has reopened a question herself, "Back" keeps its answer.
-    is_raised_by_message = (
-        form.is_edit and draft.step in draft.answers.get(engine.ASKED_KEY, "").split()
-    )
+    is_raised_by_message = form.is_edit and draft.step in draft.answers.get(ASKED_KEY, "").split()
     if has_answer and (is_raised_by_message or not engine.is_reopened(form, draft)):
         buttons.append(Button(Text("form-keep"), callbacks.KeepAnswer(draft.version)))
     skip = callbacks.SkipQuestion(draft.version)
     if question.optional and has_answer:
         buttons.append(Button(Text("form-remove"), skip))
-    elif question.optional and question.input_kind is not engine.InputKind.FORMATTED:
+    elif question.optional and question.input_kind is not InputKind.FORMATTED:
         # The text of a message is skipped by sending a file instead.
         buttons.append(Button(Text(question.skip_key), skip))
     return buttons + list_exits(form, draft)

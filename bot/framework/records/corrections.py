@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.framework.forms.engine import InputKind
+from bot.framework.forms.question_types import InputKind
 from bot.framework.messages import SentMessage, load_sent
 from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.copies import CHANGED, fit_to_readers

@@ -9,7 +9,8 @@ from enum import StrEnum
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from bot.framework.callbacks import Callback, LongJob
-from bot.framework.forms.engine import Answers, Draft, Form
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
 from bot.framework.records.filing import Filing

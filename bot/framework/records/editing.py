@@ -12,15 +12,9 @@ from typing import Any
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
-from bot.framework.forms.engine import (
-    HIDDEN_KEY,
-    SILENT_KEY,
-    Answers,
-    Draft,
-    Form,
-    Tell,
-    Widget,
-)
+from bot.framework.forms.draft import HIDDEN_KEY, SILENT_KEY, Answers, Draft, merge
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Tell, Widget
 from bot.framework.forms.questions import MOVE_REASON, YES, covering_text, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.policies import authorise_callback
@@ -186,8 +180,8 @@ def ask_again(
     updates = {key: fresh_answers.get(key), HIDDEN_KEY: hidden_keys}
     draft = replace(
         draft,
-        answers=engine.merge(draft.answers, updates),
-        initial_answers=engine.merge(draft.initial_answers, updates),
+        answers=merge(draft.answers, updates),
+        initial_answers=merge(draft.initial_answers, updates),
     )
 
     question = form.questions_by_key[key]

@@ -10,7 +10,7 @@ from typing import Any
 
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import pickers, text_keys
-from bot.framework.forms.engine import InputKind, Question
+from bot.framework.forms.question_types import InputKind, Question
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.phones import phone_text
 from bot.framework.records import access, callbacks, copies

@@ -9,7 +9,8 @@ from typing import Any
 
 from bot.framework.forms import engine, pickers, reading, views
 from bot.framework.forms.callbacks import EditAnswer, ShowAnswers, SubmitForm, SubmitSilently
-from bot.framework.forms.engine import Draft, InputKind, Question
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.question_types import InputKind, Question
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import (
     Rehearsal,

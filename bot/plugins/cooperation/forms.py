@@ -10,16 +10,10 @@ from bot.features.people.organisations.rules import MAX_NEEDS_CHARS
 from bot.features.roadmap import forms as item_forms
 from bot.features.roadmap.rows import MAX_ROWS, split_table
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    Answers,
-    Form,
-    ParseContext,
-    Question,
-    QuestionNeededError,
-    Tell,
-    Widget,
-    format_answers,
-)
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError, format_answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Choices, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context
 from bot.framework.screen import Text
@@ -113,11 +107,10 @@ LINK_FORM = Form(
         questions.choice_question(
             "link_status", (ACTIVE, PLANNED), default=ACTIVE, tell=Tell.ALWAYS
         ),
-        replace(
-            questions.choice_question(
-                HAS_CONTRACT, tuple(_HAS_CONTRACT_BY_ANSWER), tell=Tell.ALWAYS
-            ),
-            preselected="unstated",
+        questions.choice_question(
+            HAS_CONTRACT,
+            Choices(tuple(_HAS_CONTRACT_BY_ANSWER), preselected="unstated"),
+            tell=Tell.ALWAYS,
         ),
         replace(questions.optional_text("link_contract", line_parser(100)), notes=_offer_contract),
     ),

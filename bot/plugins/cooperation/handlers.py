@@ -21,7 +21,7 @@ from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, MenuSection, NoticePart, Task
-from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.draft import HIDDEN_KEY, Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
 
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.i18n import Language
 from bot.framework.request import Context, Request
 from bot.lib.parsing.text_folding import fold_case, fold_words

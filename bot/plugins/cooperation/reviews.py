@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.people.reachability import describe_audience, warn_of_unreached
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import picked_ids
 from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, list_notices
 from bot.framework.forms.reviews import Review

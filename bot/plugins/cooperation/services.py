@@ -9,7 +9,8 @@ from bot.features.roadmap import lifecycle
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import mark_reported
 from bot.framework.acting import ActingFor
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing, responses

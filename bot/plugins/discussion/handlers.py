@@ -11,7 +11,7 @@ from bot.features.assembly.models import AbsenteeVote, Ballot
 from bot.features.assembly.policies import may_see
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage, NoticePart, PagePart
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import single_question_form
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission

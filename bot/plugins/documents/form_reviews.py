@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from bot.features.people.reachability import describe_audience, warn_of_unreached
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import YES, list_participants
 from bot.framework.forms.rehearsal import commonest_notice, render_card
 from bot.framework.forms.reviews import Review, quote_card

@@ -6,7 +6,9 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Tell, Widget
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Tell, Widget
 from bot.framework.forms.questions import picked_id
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal

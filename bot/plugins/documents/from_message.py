@@ -7,7 +7,9 @@ from pathlib import PurePosixPath
 
 from bot.features.inbox.models import InboxItem
 from bot.features.inbox.views import job_button
-from bot.framework.forms.engine import Answers, Form, ParseContext
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Choices, ParseContext
 from bot.framework.forms.reviews import Review
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text, screen
@@ -95,8 +97,7 @@ FORM = Form(
             parse=_parse_due,
             display=_display_due,
             resolve=resolve_due,
-            choices=(_USUAL,),
-            label_prefix="review-due",
+            choices=Choices((_USUAL,), label_prefix="review-due"),
             default=_USUAL,
         ),
         forms.REVIEW_FORM.questions_by_key[forms.REVIEW_NOTE],

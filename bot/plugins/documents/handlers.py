@@ -17,7 +17,7 @@ from bot.features.minutes.callbacks import ShowAllMinutes
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
 from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
-from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.draft import HIDDEN_KEY, Answers
 from bot.framework.forms.questions import YES, to_picked_id, yes_or_no
 from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind

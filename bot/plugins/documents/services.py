@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly.models import Ballot, Outcome, Verdict
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import YES
 from bot.framework.records import access, copies, editing
 from bot.framework.records.declaration import type_of

@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.features.home.views import menu_button
 from bot.features.people.callbacks import ExportParticipants
 from bot.framework.feature import Feature, MenuSection
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission

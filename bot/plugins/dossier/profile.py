@@ -12,7 +12,9 @@ from functools import partial
 
 from bot.framework.feature import AnswerCheck
 from bot.framework.forms import engine, text_keys
-from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Question, Widget
 from bot.framework.forms.questions import choice_question, optional_text
 from bot.framework.forms.services import save_and_show_step
 from bot.framework.records.history import display

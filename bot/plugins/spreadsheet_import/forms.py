@@ -10,7 +10,16 @@ from dataclasses import replace
 from bot.features.people.sheet_columns import COLUMNS
 from bot.features.people.sheet_labels import HEADING_TEXT_KEYS
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import (
+    FileRules,
+    InputKind,
+    ParseContext,
+    Question,
+    TextRules,
+    Widget,
+)
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.parsing.rich_text import RichText, html_text_length, strip_html
@@ -61,8 +70,8 @@ IMPORT_FORM = Form(
             display=_display_source,
             input_kind=InputKind.MESSAGE,
             widget=Widget.TEXTAREA,
-            file_extensions=EXTENSIONS,
-            max_page_chars=MAX_PASTED_CHARS,
+            files=FileRules(EXTENSIONS),
+            text=TextRules(max_page_chars=MAX_PASTED_CHARS),
         ),
     ),
     submit_label=Text("page-next"),

@@ -11,7 +11,7 @@ from bot.features.people import callbacks
 from bot.features.people.listings.welcome import list_unwelcomed_ids
 from bot.features.people.organisations.forms import ORGANISATION_FORM, SHORT_NAME, WITHOUT_CONTACTS
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission

@@ -17,7 +17,7 @@ from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
 from bot.framework.app_context import AppContext
 from bot.framework.email_links import load_link_actor
 from bot.framework.feature import Command
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.kept_readings import KeptReadings, ReadingNeededError
 from bot.framework.i18n import Language, language_from_code
 from bot.framework.messages import ERROR_NOTICE

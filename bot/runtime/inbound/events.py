@@ -11,7 +11,7 @@ from hashlib import sha256
 from bot.features.groups.models import GroupEvent
 from bot.framework.callbacks import is_marked_permanent
 from bot.framework.feature import Command, Quote, SourceEmail
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.request import Sender
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS

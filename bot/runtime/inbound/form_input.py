@@ -9,15 +9,9 @@ from datetime import datetime, timedelta
 
 from bot.framework.forms import corrections, engine, reading
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
-from bot.framework.forms.engine import (
-    Answers,
-    Draft,
-    Form,
-    InputKind,
-    ParseContext,
-    Question,
-    Widget,
-)
+from bot.framework.forms.draft import ADDED_KEY, LATE_KEY, Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind, ParseContext, Question, Widget
 from bot.framework.forms.questions import YES
 from bot.framework.forms.services import (
     handle_answer,
@@ -69,7 +63,7 @@ def mark_if_late(request: Request, draft: Draft) -> Draft:
     as a cell of the register, gets the same verdict as `FreeMessage.is_late`.
     """
     if draft.changed_at and is_late(request, draft.changed_at):
-        return replace(draft, answers={**draft.answers, engine.LATE_KEY: YES})
+        return replace(draft, answers={**draft.answers, LATE_KEY: YES})
     return draft
 
 
@@ -297,7 +291,7 @@ def _continue_text(
     """Add a paragraph to a text; raise Refusal if that makes it too long."""
     text = draft.answers.get(question.key, "")
     text = question.parse(f"{text}\n\n{markup}".strip(), ParseContext({}, request.local_now))
-    draft = replace(draft, answers={**draft.answers, engine.ADDED_KEY: sanitise_html(markup)})
+    draft = replace(draft, answers={**draft.answers, ADDED_KEY: sanitise_html(markup)})
     draft = engine.jump_to_question(form, draft, question.key)
     return handle_answer(request, draft, text)
 
@@ -331,7 +325,7 @@ def _answer_question(
         case TextMessage() if input_kind is not InputKind.FILE:
             return handle_answer(request, draft, _to_plain_answer(request, event, question))
         case FileMessage() as file if input_kind is InputKind.FILE:
-            check_file(file, question.file_extensions)
+            check_file(file, question.files.extensions)
             queue_download(request, file, owner_id=request.actor.id)
             return handle_answer(request, draft, file.reference)
         case TextMessage(forwarded_from=None):
@@ -394,7 +388,7 @@ def _apply_message_answer(
 ) -> Screen:
     """Use a formatted message as the answer."""
     if isinstance(event, FileMessage):
-        check_file(event, question.file_extensions)
+        check_file(event, question.files.extensions)
         queue_download(request, event, owner_id=None)
     return handle_answer(request, draft, to_free_message(event).content.to_json())
 

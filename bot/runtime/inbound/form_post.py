@@ -7,7 +7,8 @@ from dataclasses import dataclass, field, replace
 
 from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, fields, pickers, services
-from bot.framework.forms.engine import Draft, InputKind, ParseContext, Question
+from bot.framework.forms.draft import Draft, merge
+from bot.framework.forms.question_types import InputKind, ParseContext, Question
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.i18n import refusal_text
 from bot.framework.policies import authorise_form
@@ -74,7 +75,7 @@ class _Submission:
                 self._apply_field(question)
             except Refusal as refusal:
                 # The next attempt adds to the saved files, or is an edit of the saved text.
-                keep = question.input_kind is InputKind.FILE or bool(question.correction_hint)
+                keep = question.input_kind is InputKind.FILE or bool(question.text.correction_hint)
                 self._reject(question.key, refusal, keep=keep)
         self.draft = engine.advance(self.route.form, self.draft)
         if not self.post.saves_only:
@@ -103,8 +104,8 @@ class _Submission:
             answers_with_text[key] = text
         if not question.applies(answers_with_text):
             return
-        if len(text) > question.max_page_chars and not question.is_picker:
-            raise Refusal("text-too-long", limit=question.max_page_chars)
+        if len(text) > question.text.max_page_chars and not question.is_picker:
+            raise Refusal("text-too-long", limit=question.text.max_page_chars)
         # A ticked choice overrides one that was inferred from an earlier field.
         is_unchanged = text == saved_text.strip() and text not in question.choices
         if question.input_kind is InputKind.FILE:
@@ -139,7 +140,7 @@ class _Submission:
     def _reveals_questions(self, key: str) -> bool:
         """Return whether some question applies only because of the answer with this key."""
         answers = self.draft.answers
-        other_answers = engine.merge(answers, {key: None})
+        other_answers = merge(answers, {key: None})
         for question in self.route.form.questions:
             if question.when(answers) and not question.when(other_answers):
                 return True
@@ -183,7 +184,7 @@ class _Submission:
         references = []
         for file in self.post.files.get(question.key, ()):
             try:
-                check_file(file, question.file_extensions)
+                check_file(file, question.files.extensions)
                 references.append(file.reference)
             except Refusal as refusal:
                 self._reject(question.key, refusal, keep=True)
@@ -261,7 +262,7 @@ class _Submission:
 
     def _set(self, key: str, value: str | None) -> None:
         """Set an answer, or remove it with None."""
-        self.draft = replace(self.draft, answers=engine.merge(self.draft.answers, {key: value}))
+        self.draft = replace(self.draft, answers=merge(self.draft.answers, {key: value}))
 
     def _clear(self, question: Question) -> None:
         """Mark an optional question as skipped, and a required one as unanswered."""

@@ -12,7 +12,7 @@ from cachetools import FIFOCache
 from bot.framework.callbacks import Callback
 from bot.framework.email_links import subject_of
 from bot.framework.feature import FreeMessage, Quote
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.policies import form_object_ids
 from bot.framework.records.models import Subject
 from bot.framework.request import Request

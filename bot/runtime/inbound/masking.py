@@ -19,7 +19,7 @@ from bot.features.people.accounts.rules import (
     mask_codes,
 )
 from bot.framework.feature import Command
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.invitation_links import find_invitation, is_invitation
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request

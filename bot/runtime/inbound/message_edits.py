@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.features.inbox import services as inbox
 from bot.framework.forms import engine, reading
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft, merge
 from bot.framework.forms.services import (
     get_resumable_draft,
     handle_answer,
@@ -110,7 +110,7 @@ def _answer_again(
         raise Refusal("edit-replaced")
     draft = _reopen(request, draft, typed.step)
     others = {key: value for key, value in draft.answers.items() if key not in typed.given}
-    draft = replace(draft, answers=engine.merge({}, {**typed.earlier, **others}))
+    draft = replace(draft, answers=merge({}, {**typed.earlier, **others}))
     save_draft(request, draft)
     form = load_route(request, draft).form
     with form_input.tracking_answer(request, message, form, draft):

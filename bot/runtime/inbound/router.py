@@ -13,7 +13,9 @@ from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import asking_first
 from bot.framework.feature import Command, FreeMessage, Handler, Route
-from bot.framework.forms.engine import Draft, Form, InputKind
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind
 from bot.framework.forms.services import fit_to_form, load_route, save_and_show_step, show_step
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import is_allowed

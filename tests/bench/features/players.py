@@ -19,7 +19,7 @@ from bot.channels.web.urls import GENERATED_FILE_PATH, form_path, to_path
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Command
 from bot.framework.forms.callbacks import ResumeForm, StepCallback, SubmitForm
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.runtime.inbound.dispatch import Dispatcher
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.runtime.inbound.reply import Reply

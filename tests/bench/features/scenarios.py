@@ -28,7 +28,7 @@ from bot.features.roadmap.rows import MAX_ROWS
 from bot.framework.confirmation import Confirm
 from bot.framework.feature import Command
 from bot.framework.forms.callbacks import EditAnswer, SubmitForm
-from bot.framework.forms.engine import Widget
+from bot.framework.forms.question_types import Widget
 from bot.framework.records.callbacks import EditRecord
 from bot.runtime.inbound.events import MAX_RICH_TEXT_CHARS
 from tests.bench.features.clusters import (
@@ -167,7 +167,7 @@ def list_long_answers(scripts: Iterable[Script]) -> Iterator[Script]:
         for question in route.form.questions:
             is_typed = question.widget in {Widget.LINE, Widget.TEXTAREA}
             if is_typed or question.key == route.form.questions[0].key:
-                page_steps += list_long_texts(question.max_page_chars, question.key)
+                page_steps += list_long_texts(question.text.max_page_chars, question.key)
                 for length in CHAT_LENGTHS:
                     chat_steps += list_long_texts(length, question.key)
         for interface, steps in ((CHAT, chat_steps), (WEBSITE, page_steps)):

@@ -39,7 +39,7 @@ async def post(page: WebClient, *, is_multipart: bool, **values: str) -> str:
 
 def test_no_question_takes_more_than_a_request_can_carry() -> None:
     for route in ALL_FEATURES.forms:
-        limits = [question.max_page_chars for question in route.form.questions]
+        limits = [question.text.max_page_chars for question in route.form.questions]
         assert max(limits, default=0) <= MAX_FIELD_CHARS, route.form.name
 
 

@@ -15,7 +15,9 @@ from itertools import product
 import pytest
 
 from bot.framework.forms.checked_reading import read_checked
-from bot.framework.forms.engine import Form, InputKind, ParseContext, parse_answers
+from bot.framework.forms.engine import parse_answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind, ParseContext
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
 from bot.sandbox.demo.cluster import start_and_consent

@@ -11,7 +11,9 @@ from unittest.mock import patch
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm, UnconfirmedError
 from bot.framework.forms import callbacks, engine, services
-from bot.framework.forms.engine import Draft, Form, InputKind, Question, Widget
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind, Question, Widget, always_ask
 from bot.framework.forms.questions import NO, YES
 from bot.framework.screen import screen
 from bot.lib.parsing.rich_text import strip_html
@@ -221,7 +223,7 @@ class BrowserUser:
             assert field.is_visible or not field.error, f"{field.key} has an unseen error"
             if not field.is_visible:
                 continue
-            is_conditional = question.when is not engine.always_ask
+            is_conditional = question.when is not always_ask
             is_needed = is_conditional or not question.optional or question.key in NEEDED_ANSWERS
             is_text = field.text is not None and not field.options
             is_changeable = is_unchanged and (is_text or question.widget is Widget.CHECKBOXES)
@@ -260,7 +262,7 @@ class BrowserUser:
         if question.widget is Widget.SWITCH:
             return False
         if question.input_kind is InputKind.FILE:
-            extensions = question.file_extensions or (".pdf",)
+            extensions = question.files.extensions or (".pdf",)
             extension = ".pdf" if ".pdf" in extensions else extensions[0]
             await self._tab.attach(question.key, f"scan{extension}", b"%PDF-1.7")
         elif question.widget is Widget.CHECKBOXES:

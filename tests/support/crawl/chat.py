@@ -26,13 +26,9 @@ from bot.framework.callbacks import Callback, LongJob, ShowMoreButtons, ShowPage
 from bot.framework.confirmation import Confirm
 from bot.framework.feature import Command, Route, Task
 from bot.framework.forms import callbacks as forms
-from bot.framework.forms.engine import (
-    REVIEW_STEP,
-    Draft,
-    Widget,
-    applicable_questions,
-    current_question,
-)
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.engine import REVIEW_STEP, applicable_questions, current_question
+from bot.framework.forms.question_types import Widget
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.events import FileMessage
@@ -369,7 +365,7 @@ class ChatCrawler:
         if question is None:
             return forms.SubmitForm(draft.version, draft.subject, draft.form)
         if question.accepts_files:
-            extension = next(iter(question.file_extensions), ".pdf")
+            extension = next(iter(question.files.extensions), ".pdf")
             return FileMessage("document:new", f"new{extension}", 100)
         return find_answer(form, draft, self._now.astimezone(self._app.zone))
 

@@ -7,7 +7,9 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.framework.forms import engine, fields
-from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question, Widget
 from bot.lib.refusal import is_refused
 from bot.sandbox.demo.cluster import requisites_text
 from tests.support import users
@@ -74,7 +76,7 @@ def list_texts(form: Form, draft: Draft, question: Question, now: datetime) -> l
     texts = [text for text in candidates if text]
     if question.accepts_files:
         return texts
-    context = engine.ParseContext(draft.answers, now, is_whole_answer=True)
+    context = ParseContext(draft.answers, now, is_whole_answer=True)
 
     def is_accepted(text: str) -> bool:
         typed = fields.as_typed(question, text)

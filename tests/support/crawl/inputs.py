@@ -15,6 +15,9 @@ from typing import get_type_hints
 from bot.features.people.organisations.rules import CLUSTER_ROLES
 from bot.framework.callbacks import Callback
 from bot.framework.forms import engine
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
 from bot.framework.records.declaration import RecordType
 from bot.framework.records.models import Subject
@@ -202,14 +205,14 @@ def _options(callback_type: type[Callback]) -> dict[str, Sequence[object]]:
     return options
 
 
-def find_answer(form: engine.Form, draft: engine.Draft, now: datetime) -> str:
+def find_answer(form: Form, draft: Draft, now: datetime) -> str:
     """Return a text that the current question accepts, or any text if none is known."""
     if form.name in _ANSWERS_BY_FORM:
         return _ANSWERS_BY_FORM[form.name]
     if draft.step in _ANSWERS_BY_QUESTION:
         return _ANSWERS_BY_QUESTION[draft.step]
     question = engine.current_question(form, draft)
-    for text in () if question.input_kind is engine.InputKind.MESSAGE else _ANSWERS:
+    for text in () if question.input_kind is InputKind.MESSAGE else _ANSWERS:
         with suppress(Refusal):
             engine.apply_answer(form, draft, text, now=now)
             return text

@@ -15,7 +15,8 @@ from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.feature import Command, Route
 from bot.framework.forms import callbacks as forms
-from bot.framework.forms.engine import Question, applicable_questions
+from bot.framework.forms.engine import applicable_questions
+from bot.framework.forms.question_types import Question
 from bot.framework.policies import authorise_callback
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal

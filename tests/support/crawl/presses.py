@@ -12,7 +12,7 @@ from bot.framework.callbacks import Callback, ShowPage
 from bot.framework.confirmation import Confirm
 from bot.framework.email_links import subject_of
 from bot.framework.forms.callbacks import EditAnswer, StepCallback, SubmitForm
-from bot.framework.forms.engine import Widget
+from bot.framework.forms.question_types import Widget
 from bot.framework.policies import form_object_ids, object_ids
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.records.models import Subject

@@ -14,7 +14,7 @@ from sqlite3 import Connection
 from typing import Any
 from zipfile import ZipFile
 
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import LazyFile, TextFile
 from bot.lib.charts.chart import Chart

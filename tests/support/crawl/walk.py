@@ -20,7 +20,9 @@ from bot.framework.confirmation import Confirm
 from bot.framework.feature import Route
 from bot.framework.forms import callbacks as forms
 from bot.framework.forms import engine, fields, pickers, services
-from bot.framework.forms.engine import Draft, Form, Question
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind, Question, Widget
 from bot.framework.i18n import html_to_plain_text, restore_links
 from bot.framework.policies import authorise_callback
 from bot.framework.rendered import RenderedButton, RenderedScreen, Style
@@ -374,7 +376,7 @@ class Walk(ChatCrawler):
         other_choices = [each for each in choices if each.callback.value != present_answer]
         if question is None:
             answer = self._message(_FREE_TEXTS[-1])
-        elif question.input_kind is engine.InputKind.FILE:
+        elif question.input_kind is InputKind.FILE:
             answer = _new_file(question)
         elif question.choices and other_choices and question.key not in NEEDED_ANSWERS:
             answer = self._message(other_choices[0].label.partition("\n")[0])
@@ -393,7 +395,7 @@ class Walk(ChatCrawler):
     def _list_jumps(self, draft: Draft) -> Iterator[Input]:
         """Yield the way to each question, also to those on a later page of the form's answers."""
         for question in engine.applicable_questions(self._load_form(draft), draft.answers):
-            if question.widget is not engine.Widget.SWITCH:  # that button would flip it
+            if question.widget is not Widget.SWITCH:  # that button would flip it
                 jump = forms.EditAnswer(draft.version, question.key)
                 press = ButtonPress(encode_stamped(self._request(), jump), "")
                 yield Input(f"form {draft.form}", press, callback=jump)
@@ -408,7 +410,7 @@ class Walk(ChatCrawler):
             if question.accepts_files:
                 posts.append(replace(unchanged, removed=own_answer.split()))
             else:
-                texts = question.choices or [self._find_text(form, draft, question)]
+                texts = question.choices.values or [self._find_text(form, draft, question)]
                 posts += [replace(unchanged, texts={question.key: text}) for text in [*texts, ""]]
             for post in posts:
                 yield Input(f"form {draft.form} {question.key}", post, own_answer=own_answer)
@@ -559,5 +561,5 @@ def _with_day(data: str) -> str:
 
 
 def _new_file(question: Question) -> FileMessage:
-    extension = next(iter(question.file_extensions), ".pdf")
+    extension = next(iter(question.files.extensions), ".pdf")
     return FileMessage("document:new", f"new{extension}", 100)

@@ -23,7 +23,7 @@ from bot.features.people.accounts.rules import SESSION_TTL
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Command, MenuEntry, Route
 from bot.framework.forms.callbacks import SubmitForm
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
 from bot.framework.request import Request
 from bot.framework.screen import LazyFile

@@ -16,15 +16,10 @@ from bot.framework import acting
 from bot.framework.callbacks import Callback, StartLongJob
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
-from bot.framework.forms.engine import (
-    HIDDEN_KEY,
-    Draft,
-    InputKind,
-    Question,
-    Widget,
-    current_question,
-)
+from bot.framework.forms.draft import HIDDEN_KEY, Draft
+from bot.framework.forms.engine import current_question
 from bot.framework.forms.fields import as_typed, is_asked_apart
+from bot.framework.forms.question_types import InputKind, Question, Widget
 from bot.framework.forms.questions import picked_ids
 from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
@@ -284,7 +279,7 @@ class ChatClient(Client):
         await self.press(forms.EditAnswer, question_key=question.key)
 
     async def _answer(self, question: Question, draft: Draft, sample: Sample) -> None:
-        if question.options:
+        if question.picker and question.picker.options:
             await self._pick(question, draft, picked_ids(sample.entered))
         elif question.input_kind is InputKind.FILE:
             while self.find(forms.PickOption):  # takes out a file

@@ -12,7 +12,7 @@ from functools import partial
 import pytest
 
 from bot.framework.forms import pickers
-from bot.framework.forms.engine import InputKind, Question
+from bot.framework.forms.question_types import InputKind, Question
 from bot.framework.records import history
 from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request

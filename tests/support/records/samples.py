@@ -11,8 +11,10 @@ from bot.features.ballots import election_form
 from bot.features.ballots import forms as ballot_forms
 from bot.features.meetings.keys import REPLY_BY
 from bot.framework.feature import Route
-from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.fields import as_typed, find_condition
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import InputKind, ParseContext, Question, Widget
 from bot.framework.forms.questions import to_picked
 from bot.framework.records.declaration import RecordType
 from bot.framework.request import Request
@@ -108,8 +110,8 @@ def list_samples(request: Request, question: Question, answers: Answers) -> list
 
 
 def _list_candidates(request: Request, question: Question, answers: Answers) -> Iterator[Sample]:
-    if question.options:
-        ids = list(question.options(request))
+    if question.picker and question.picker.options:
+        ids = list(question.picker.options(request))
         for pair in DISTINCT_PICKERS:
             if question.key in pair:
                 ids = sorted(ids)[pair.index(question.key) :: 2]
@@ -122,7 +124,7 @@ def _list_candidates(request: Request, question: Question, answers: Answers) -> 
         yield from (Sample(value, value) for value in values)
     elif question.input_kind is InputKind.FILE:
         extensions = [
-            each for each in _FILE_HEADERS if each in (question.file_extensions or [each])
+            each for each in _FILE_HEADERS if each in (question.files.extensions or [each])
         ]
         names = [f"{word}{ext}" for ext in extensions for word in _list_words(question)]
         yield from (Sample(name, name) for name in names)
@@ -138,7 +140,7 @@ def _list_candidates(request: Request, question: Question, answers: Answers) -> 
 def _list_choices(question: Question, answers: Answers) -> list[str]:
     if question.key == ballot_forms.KIND:  # the others are polls, or are saved as one of these
         return ["motion", "choice"]
-    choices = [choice for choice in question.choices if question.offers(choice, answers)]
+    choices = [choice for choice in question.choices if question.choices.offers(choice, answers)]
     # No sample could join a body, as all are members. An election of people is saved as a choice.
     if question.key in {election_form.EFFECT, ballot_forms.ELECTS}:
         choices.reverse()

@@ -13,7 +13,7 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import BrowserContext
 
-from bot.framework.forms.engine import always_ask
+from bot.framework.forms.question_types import always_ask
 from tests.support.crawl.assembly import SIGNED
 from tests.support.crawl.browser import BrowserUser
 from tests.support.crawl.chat import route_name

@@ -24,7 +24,8 @@ import bot
 from bot.channels.telegram.decode import decode_update, parse_update
 from bot.features.assembly.models import BallotKind
 from bot.framework.callbacks import CallbackCodec, UnknownCallbackError
-from bot.framework.forms.engine import InputKind, ParseContext, Question, parse_answers
+from bot.framework.forms.engine import parse_answers
+from bot.framework.forms.question_types import InputKind, ParseContext, Question
 from bot.lib.parsing.choices import ChoiceKeys
 from bot.lib.parsing.rich_text import RichText
 from bot.lib.parsing.text import utf16_length

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from bot.features.ballots.reading import read_ballot
 from bot.features.meetings.reading.messages import read_invitation, read_move
 from bot.features.roadmap.rows import read_rows
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.lib.parsing.choices import ChoiceKeys, read_choice, read_date_poll
 from tests.support.typed_texts import FIXTURES, NOW, load_cases
 

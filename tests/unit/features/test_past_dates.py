@@ -12,7 +12,7 @@ import pytest
 from bot.features.minutes import forms as minutes
 from bot.features.people.listings import forms as listings
 from bot.features.roadmap import forms as roadmap
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.lib.refusal import Refusal
 from tests.support.labels import en, ru
 

@@ -10,7 +10,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.framework.forms import text_keys
-from bot.framework.forms.engine import ParseContext, Question, Widget, parse_answers
+from bot.framework.forms.engine import parse_answers
+from bot.framework.forms.question_types import ParseContext, Question, Widget
 from bot.lib.refusal import Refusal
 from tests.support.labels import en, ru
 from tests.support.paths import locale_files

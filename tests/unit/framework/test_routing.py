@@ -13,7 +13,7 @@ from bot.features.announcements.handlers import ANNOUNCEMENT
 from bot.features.announcements.models import Announcement, Headline
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.callbacks import Callback
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.subjects import pack_callback, unpack_callback
 from bot.framework.permissions import Permission
 from bot.framework.request import Request

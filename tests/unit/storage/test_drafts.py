@@ -7,7 +7,8 @@ from datetime import timedelta
 
 import pytest
 
-from bot.framework.forms.engine import REVIEW_STEP, Draft
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.engine import REVIEW_STEP
 from tests.support.database import NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 

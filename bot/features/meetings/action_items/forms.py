@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from bot.features.meetings.action_items.parser import ActionItemLine, parse_action_item_lines
-from bot.framework.forms.engine import Draft, Form, ParseContext, Question, Widget
+from bot.framework.forms.draft import Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question, TextRules, Widget
 from bot.framework.forms.questions import parse_future_date_answer
 from bot.framework.request import Request
 from bot.lib.parsing.text import paragraph_parser
@@ -40,6 +42,10 @@ def is_published_at_once(request: Request, draft: Draft) -> bool:
 
 PASTE_FORM = Form(
     "action_items",
-    (Question(LINES, _normalise_lines, widget=Widget.TEXTAREA, is_dated_list=True),),
+    (
+        Question(
+            LINES, _normalise_lines, widget=Widget.TEXTAREA, text=TextRules(is_dated_list=True)
+        ),
+    ),
     is_reviewed_if=is_published_at_once,
 )

@@ -21,7 +21,7 @@ from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import create
 from bot.features.roadmap.views import item_line, item_table
 from bot.framework.feature import MenuSection
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.questions import AGREED_AT_KEY
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review

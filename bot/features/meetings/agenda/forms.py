@@ -8,7 +8,9 @@ from bot.features.assembly.models import AgendaItem
 from bot.features.meetings.agenda import parser
 from bot.features.meetings.agenda.rules import MAX_NOTES_CHARS, sort_notes
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Question, Tell, Widget
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Question, Tell, TextRules, Widget
 from bot.framework.forms.questions import YES, text_question, yes_or_no
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.lib.refusal import Refusal
@@ -35,7 +37,7 @@ def _parse_minutes(text: str) -> str:
 
 def _notes_question(key: str) -> Question:
     question = questions.optional_text(key, paragraph_parser(MAX_NOTES_CHARS), Widget.TEXTAREA)
-    return replace(question, max_page_chars=MAX_NOTES_CHARS, tell=Tell.NEVER)
+    return replace(question, text=TextRules(max_page_chars=MAX_NOTES_CHARS), tell=Tell.NEVER)
 
 
 ITEM_FORM = Form(

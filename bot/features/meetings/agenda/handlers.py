@@ -34,7 +34,7 @@ from bot.features.meetings.agenda.item_state import is_on_web
 from bot.features.meetings.agenda.parser import MAX_AGENDA_ITEMS
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.reviews import Review
 from bot.framework.menu import is_menu_label
 from bot.framework.permissions import Permission

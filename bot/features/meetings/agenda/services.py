@@ -13,7 +13,7 @@ from bot.features.assembly.operations.roll import release_newcomers
 from bot.features.assembly.operations.times import record_business
 from bot.features.decisions.typed import save_item
 from bot.features.meetings.agenda import forms
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.records import copies
 from bot.framework.records.declaration import type_of
 from bot.framework.records.editing import delete_record

@@ -12,7 +12,9 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.features.meetings.attendance.seats import filter_admitted, name_expected
 from bot.features.people.models import Listing
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Suggestions
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Suggestions
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.phone_and_email import reject_contacts

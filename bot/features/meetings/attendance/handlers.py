@@ -55,7 +55,7 @@ from bot.features.people.policies import may_manage_people
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback

@@ -53,7 +53,10 @@ from bot.features.meetings.hall.selection import Selection, save_selection
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.framework.confirmation import Confirmation, UnconfirmedError
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers, Draft, Form, Widget, answers_to_submit
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.engine import answers_to_submit
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Widget
 from bot.framework.forms.questions import text_question
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults

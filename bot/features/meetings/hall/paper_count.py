@@ -17,16 +17,9 @@ from bot.features.meetings.hall import rules
 from bot.features.meetings.hall.handlers import open_for_totals, show_hands, show_result
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.features.meetings.hall.views import name_marks
-from bot.framework.forms.engine import (
-    HIDDEN_KEY,
-    Answers,
-    Draft,
-    Form,
-    ParseContext,
-    Question,
-    Suggestions,
-    Widget,
-)
+from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question, Suggestions, Widget
 from bot.framework.forms.questions import in_user_language, text_question
 from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission

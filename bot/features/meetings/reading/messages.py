@@ -22,7 +22,7 @@ from bot.features.meetings.reading import times
 from bot.features.meetings.reading.places import is_new_place, read_place
 from bot.features.meetings.reading.titles import read_title
 from bot.features.meetings.rules import URL
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.moves import split_move
 from bot.lib.parsing.sentences import (

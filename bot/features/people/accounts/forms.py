@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.framework.forms.engine import Answers, Form, Suggestions, Widget
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Suggestions, Widget
 from bot.framework.forms.questions import single_question_form, text_question
 from bot.framework.screen import Linkified, Text
 from bot.lib.parsing.phone_and_email import parse_email, reject_contacts

@@ -14,7 +14,7 @@ from bot.features.people.models import Act
 from bot.framework.callbacks import StartLongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage, Task, merge_features
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.i18n import refusal_text

@@ -13,7 +13,7 @@ from bot.features.people.listings.invitations import open_invitation
 from bot.features.people.members import members_have_changed
 from bot.features.people.staff import links
 from bot.framework.feature import CommandPlace
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.i18n import Language, refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.request import Request

@@ -16,16 +16,11 @@ from bot.features.people.listings.forms import role_question
 from bot.features.people.models import ListingDetails, ListingRole, OrganisationDetails
 from bot.features.people.organisations.rules import CLUSTER_ROLES, ENTREPRENEUR, is_entrepreneur_inn
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    Answers,
-    Form,
-    ParseContext,
-    PartlyReadError,
-    Question,
-    Suggestions,
-    Widget,
-)
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import PartlyReadError
+from bot.framework.forms.form import Form
 from bot.framework.forms.phone_question import COUNTRY, ContactFields, parse_address, phone_question
+from bot.framework.forms.question_types import Choices, ParseContext, Question, Suggestions, Widget
 from bot.framework.screen import Text, by_channel
 from bot.lib.parsing import requisites
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form
@@ -238,8 +233,7 @@ APPLICATION_FORM = Form(
         _pasted(questions.optional_text(KPP, parse_kpp)),
         questions.optional_text(ADDRESS, line_parser(requisites.MAX_ADDRESS_CHARS)),
         replace(
-            questions.choice_question(ROLE, CLUSTER_ROLES),
-            label_prefix="cluster-role",
+            questions.choice_question(ROLE, Choices(CLUSTER_ROLES, label_prefix="cluster-role")),
             display=lambda role: CLUSTER_ROLE_LABELS[role],
         ),
         questions.optional_text(SPECIALISATION, line_parser(_MAX_SPECIALISATION_CHARS)),

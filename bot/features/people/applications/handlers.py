@@ -30,7 +30,7 @@ from bot.framework.feature import (
     MenuSection,
     Task,
 )
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import YES, list_participants
 from bot.framework.forms.rehearsal import Rehearsal, commonest_notice, every_notice
 from bot.framework.forms.reviews import Review

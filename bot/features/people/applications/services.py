@@ -23,7 +23,8 @@ from bot.features.people.models import (
 )
 from bot.features.people.organisations.rules import fill_missing, is_same
 from bot.features.people.organisations.services import load_index, set_status, update_details
-from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
 from bot.framework.forms.questions import list_organisation_names, pick
 from bot.framework.forms.subjects import unpack_ids
 from bot.framework.messages import MessageKind

@@ -20,7 +20,7 @@ from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Listing, ListingRole, Organisation, OrganisationStatus
 from bot.features.people.organisations.views import describe_likely_match, describe_numbers
 from bot.framework.dates import local_day, short_day
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.views import answer_facts
 from bot.framework.phones import contact_text, phone_text
 from bot.framework.records.callbacks import EditRecord

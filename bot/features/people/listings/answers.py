@@ -5,7 +5,8 @@ from __future__ import annotations
 from bot.features.people.listings import forms, passing, services
 from bot.features.people.listings.rules import is_same_name
 from bot.features.people.models import Listing, ListingDetails, ListingRole
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.request import Request
 from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.refusal import Refusal

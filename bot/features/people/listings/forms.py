@@ -8,17 +8,11 @@ from datetime import date
 from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    Answers,
-    Draft,
-    Form,
-    ParseContext,
-    Question,
-    Suggestions,
-    Widget,
-    format_answers,
-)
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.engine import format_answers
+from bot.framework.forms.form import Form
 from bot.framework.forms.phone_question import ContactFields, parse_address, phone_question
+from bot.framework.forms.question_types import Choices, ParseContext, Question, Suggestions, Widget
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Request
 from bot.framework.screen import Text
@@ -97,8 +91,7 @@ def _parse_power_until(text: str, context: ParseContext) -> str:
 def role_question(*roles: ListingRole) -> Question:
     """Build the question whether a person may vote. It has no default (product rule 10)."""
     return replace(
-        questions.choice_question(ROLE, roles),
-        label_prefix="listing-role-choice",
+        questions.choice_question(ROLE, Choices(roles, label_prefix="listing-role-choice")),
         display=lambda role: LISTING_ROLE_LABELS[ListingRole(role)],
     )
 

@@ -32,7 +32,8 @@ from bot.features.people.policies import LISTING_POLICY, may_manage_people, may_
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.forms.rehearsal import every_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.messages import MessageKind

@@ -10,7 +10,8 @@ from bot.features.home.views import person_name
 from bot.features.people.listings import forms, passing, rules, services
 from bot.features.people.listings.answers import ask_about_holder, read_details
 from bot.features.people.models import Listing, ListingDetails, ListingRole
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.forms.questions import NO
 from bot.framework.request import Request
 from bot.framework.screen import Text

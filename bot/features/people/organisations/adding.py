@@ -23,7 +23,8 @@ from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id
 from bot.framework.feature import FreeMessage
-from bot.framework.forms.engine import Answers, Draft, QuestionNeededError
+from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission
 from bot.framework.request import Request

@@ -13,14 +13,10 @@ from bot.features.people.listings import forms as person
 from bot.features.people.models import Organisation, OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import rules
 from bot.framework.forms import questions
-from bot.framework.forms.engine import (
-    Answers,
-    Form,
-    ParseContext,
-    PartlyReadError,
-    Question,
-    Widget,
-)
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import PartlyReadError
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Choices, ParseContext, Question, TextRules, Widget
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context
 from bot.framework.screen import Text
@@ -188,9 +184,8 @@ def _optional_choice(
     field: str, choices: tuple[str, ...], labels: Mapping[str, Text], *, label_prefix: str
 ) -> Question:
     return replace(
-        questions.choice_question(PREFIX + field, choices, default=""),
+        questions.choice_question(PREFIX + field, Choices(choices, label_prefix), default=""),
         optional=True,
-        label_prefix=label_prefix,
         display=lambda value: labels[value],
     )
 
@@ -250,7 +245,7 @@ ORGANISATION_FORM = Form(
             parse_many=_read_name,
             notes=_note_unused,
             widget=Widget.TEXTAREA,
-            max_page_chars=_MAX_PASTED_CHARS,
+            text=TextRules(max_page_chars=_MAX_PASTED_CHARS),
             look_up=_look_up_import,
             prompt_key=lambda _answers: "new_organisation",
         ),

@@ -24,7 +24,7 @@ from bot.features.people.policies import ORGANISATION_POLICY, may_manage_people
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Loss, Review
 from bot.framework.parts import page_parts

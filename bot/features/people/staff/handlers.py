@@ -17,7 +17,10 @@ from bot.features.people.staff import links, services
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
 from bot.framework.permissions import Permission, Role

@@ -7,7 +7,8 @@ from dataclasses import replace
 
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import Feature, Task
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.permissions import Permission
 from bot.framework.records import responses
 from bot.framework.records.callbacks import GetGeneratedFile

@@ -10,7 +10,7 @@ from typing import TypeVar
 from bot.features.people.organisations.rules import name_sort_key
 from bot.features.people.reachability import list_contact_only_ids
 from bot.framework.acting import ActingFor
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind
 from bot.framework.records import access, authorship, copies, editing, responses

@@ -8,7 +8,8 @@ from bot.features.people.callbacks import ShowDirectory
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.handlers import ORGANISATION
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.engine import LATE_KEY, Answers, Widget
+from bot.framework.forms.draft import LATE_KEY, Answers
+from bot.framework.forms.question_types import Widget
 from bot.framework.forms.questions import YES, single_question_form
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults

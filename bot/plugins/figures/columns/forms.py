@@ -9,7 +9,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, list_hidden_keys
+from bot.framework.forms.draft import Answers, list_hidden_keys
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Choices
 from bot.framework.screen import Text
 from bot.plugins.figures.columns import rules
 from bot.plugins.figures.columns.models import PRINTING_KEY, ColumnKind, Printing, RegisterColumn
@@ -42,18 +44,22 @@ COLUMN_FORM = Form(
     "register_column",
     (
         questions.text_question(NAME, rules.parse_name),
-        replace(questions.choice_question(CONTENT, tuple(_CONTENTS)), preselected="number"),
+        questions.choice_question(CONTENT, Choices(tuple(_CONTENTS), preselected="number")),
         replace(
             questions.optional_text(UNIT, lambda text: rules.parse_unit(text) or ""),
             when=_holds_numbers,
         ),
         replace(questions.switch(SUMMED, default=True), when=_holds_numbers),
-        replace(
-            questions.choice_question(PRINTING, tuple(Printing), default=Printing.NOT_PRINTED),
-            choice_hints={
-                Printing.TOTAL_ONLY: Text("column-printing-total-hint"),
-                Printing.BY_ORGANISATION: Text("column-printing-by-organisation-hint"),
-            },
+        questions.choice_question(
+            PRINTING,
+            Choices(
+                tuple(Printing),
+                hints={
+                    Printing.TOTAL_ONLY: Text("column-printing-total-hint"),
+                    Printing.BY_ORGANISATION: Text("column-printing-by-organisation-hint"),
+                },
+            ),
+            default=Printing.NOT_PRINTED,
         ),
     ),
     is_sent_at_once=True,

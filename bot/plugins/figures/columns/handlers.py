@@ -10,7 +10,8 @@ from bot.features.people.callbacks import Selection, ShowDirectory, ShowOrganisa
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.views import avatar
-from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
 from bot.framework.records.cards import card

@@ -8,15 +8,11 @@ from dataclasses import replace
 from zlib import crc32
 
 from bot.framework.dates import until_time
-from bot.framework.forms.engine import (
-    Answers,
-    Form,
-    ParseContext,
-    Question,
-    QuestionNeededError,
-    Widget,
-)
-from bot.framework.forms.questions import NO, YES
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.engine import QuestionNeededError
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question, Widget
+from bot.framework.forms.questions import YES_OR_NO
 from bot.framework.forms.subjects import unpack_ids
 from bot.framework.i18n import Language
 from bot.framework.records import access, responses
@@ -89,7 +85,7 @@ def _build_question(
         prompt=prompt,
     )
     if column.kind is ColumnKind.YES_NO:
-        return replace(question, choices=(YES, NO), widget=Widget.RADIO, label_prefix="switch")
+        return replace(question, choices=YES_OR_NO, widget=Widget.RADIO)
     return question
 
 

@@ -8,7 +8,9 @@ from datetime import UTC, datetime
 from functools import partial
 
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import END_OF_WORKING_DAY, picked_ids, to_picked
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal

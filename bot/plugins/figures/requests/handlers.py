@@ -9,7 +9,7 @@ from bot.features.people import callbacks
 from bot.features.people.callbacks import ShowOrganisation
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import Feature
-from bot.framework.forms.engine import Answers
+from bot.framework.forms.draft import Answers
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.subjects import pack_ids
 from bot.framework.permissions import Permission

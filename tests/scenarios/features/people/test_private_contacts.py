@@ -11,8 +11,9 @@ from bot.features.meetings.forms import GUESTS, MEETING_FORM
 from bot.features.people.accounts.forms import OWN_NAME_FORM
 from bot.features.people.applications import forms as application_forms
 from bot.features.people.listings import forms as listing_forms
-from bot.framework.forms.engine import ParseContext, Question, parse_answers
+from bot.framework.forms.engine import parse_answers
 from bot.framework.forms.phone_question import COUNTRY
+from bot.framework.forms.question_types import ParseContext, Question
 from bot.lib.refusal import Refusal
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users

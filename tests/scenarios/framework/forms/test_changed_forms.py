@@ -13,7 +13,9 @@ from bot.features.assembly.callbacks import CallMeeting
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import engine, questions
 from bot.framework.forms.callbacks import ResumeForm, StepBack, SubmitForm
-from bot.framework.forms.engine import HIDDEN_KEY, REVIEW_STEP, Answers, Draft, Question
+from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft, list_hidden_keys
+from bot.framework.forms.engine import REVIEW_STEP
+from bot.framework.forms.question_types import Question
 from bot.framework.request import Request
 from bot.framework.screen import Screen
 from bot.lib.parsing.text import line_parser
@@ -152,7 +154,7 @@ def without_questions(draft: Draft, keys: Collection[str]) -> Draft:
 
     def strip(answers: Answers) -> Answers:
         kept = {key: value for key, value in answers.items() if key not in keys}
-        hidden = [key for key in engine.list_hidden_keys(answers) if key not in keys]
+        hidden = [key for key in list_hidden_keys(answers) if key not in keys]
         return {**kept, HIDDEN_KEY: " ".join(hidden)}
 
     return replace(
@@ -179,7 +181,7 @@ async def test_edit_that_knew_no_question_gets_the_records_values(world: World):
     resumed = await chat.find_draft()
     assert not resumed.has_changes
     assert without_hidden(resumed.answers) == without_hidden(opened.answers)
-    assert {*engine.list_hidden_keys(resumed.answers)} == {*engine.list_hidden_keys(opened.answers)}
+    assert {*list_hidden_keys(resumed.answers)} == {*list_hidden_keys(opened.answers)}
 
 
 def without_hidden(answers: Answers) -> Answers:

@@ -22,7 +22,9 @@ from bot.framework.callbacks import Callback, CallbackCodec
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import merge_features
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Tell
+from bot.framework.forms.draft import Answers
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import Tell
 from bot.framework.forms.questions import list_participants
 from bot.framework.i18n import Translator
 from bot.framework.permissions import Permission

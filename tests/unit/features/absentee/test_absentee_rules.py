@@ -12,7 +12,7 @@ from bot.features.absentee import rules
 from bot.features.absentee.legal_forms import load_guide
 from bot.features.assembly.models import LEGAL_FORM_KEYS, AbsenteeVote, MeetingStage
 from bot.features.ballots.forms import parse_options
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.lib.refusal import Refusal
 from bot.lib.work_calendar import WorkCalendar
 

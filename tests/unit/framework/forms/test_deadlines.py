@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.questions import parse_deadline, parse_future_date_answer
 from bot.lib.refusal import Refusal
 

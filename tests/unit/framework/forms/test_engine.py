@@ -8,12 +8,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.engine import (
     REVIEW_STEP,
-    Draft,
-    Form,
-    ParseContext,
-    Question,
     answers_to_submit,
     applicable_questions,
     apply_answer,
@@ -26,6 +23,8 @@ from bot.framework.forms.engine import (
     skip_question,
     step_back,
 )
+from bot.framework.forms.form import Form
+from bot.framework.forms.question_types import ParseContext, Question
 from bot.lib.refusal import Refusal
 
 TODAY = date(2026, 11, 25)

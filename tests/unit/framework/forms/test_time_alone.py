@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.framework.forms.engine import ParseContext
+from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.questions import now_or_later, parse_deadline
 
 NOW = datetime(2026, 3, 2, 10, tzinfo=ZoneInfo("Asia/Novosibirsk"))

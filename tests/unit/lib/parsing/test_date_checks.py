@@ -17,7 +17,8 @@ from bot.features.polls.forms import DATES, POLL_FORM
 from bot.features.polls.rules import date_title
 from bot.features.roadmap.rows import read_rows
 from bot.framework.forms.checked_reading import read_checked
-from bot.framework.forms.engine import ParseContext, parse_answers
+from bot.framework.forms.engine import parse_answers
+from bot.framework.forms.question_types import ParseContext
 from bot.lib.parsing.date_checks import fix_days
 from bot.lib.parsing.datetimes import HourNeededError, parse_period
 from bot.lib.refusal import Refusal

@@ -22,7 +22,7 @@ from bot.features.meetings.attendance.callbacks import (
 from bot.features.meetings.hall.callbacks import PutToVote
 from bot.features.minutes.callbacks import CorrectMinutes
 from bot.features.people.models import OrganisationStatus
-from bot.framework.forms.engine import Form
+from bot.framework.forms.form import Form
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly

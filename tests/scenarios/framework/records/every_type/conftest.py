@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from bot.framework.forms.engine import Question
+from bot.framework.forms.question_types import Question
 from bot.framework.records.declaration import RecordType
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.every_type import (

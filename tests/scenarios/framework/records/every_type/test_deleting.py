@@ -10,7 +10,7 @@ import pytest
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import StepCallback
-from bot.framework.forms.engine import InputKind
+from bot.framework.forms.question_types import InputKind
 from bot.framework.records.callbacks import (
     EditRecord,
     EraseOldValues,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.framework.forms.engine import Question
+from bot.framework.forms.question_types import Question
 from bot.framework.records.callbacks import (
     ShowHistory,
 )

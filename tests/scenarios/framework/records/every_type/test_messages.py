@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.records.declaration import RecordType
 from bot.framework.records.editing import save_edit
 from bot.framework.rendered import RenderedScreen
