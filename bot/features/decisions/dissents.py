@@ -238,6 +238,16 @@ def _prefill(request: Request, subject: Ballot | AgendaItem, acting_for: ActingF
     return {"text": dissent.text} if dissent else {}
 
 
+def _save(request: Request, subject: Ballot | AgendaItem, dissent: Dissent) -> None:
+    """Save and announce a dissent, replacing the organisation's earlier one."""
+    _find_changeable(request, subject, dissent.organisation_id)
+    request.store.dissents.save(dissent)
+    redraw_business(request, subject.meeting_id)
+    about = {Subject.of(subject).type: subject.id}
+    key = request.audit("dissent saved", **about, organisation=dissent.organisation_id)
+    _announce(request, dissent, subject, key=key)
+
+
 def _withdraw(request: Request, subject: Ballot | AgendaItem, organisation_id: int) -> None:
     if dissent := _find_changeable(request, subject, organisation_id):
         request.store.dissents.delete(dissent)
@@ -277,14 +287,8 @@ def review_dissent(
 def save_dissent(
     request: Request, ballot: Ballot, acting_for: ActingFor, answers: Answers
 ) -> Screen:
-    """Save a dissent, replacing the organisation's earlier one."""
-    organisation_id = acting_for.organisation_id
-    _find_changeable(request, ballot, organisation_id)
     dissent = replace(_new_dissent(request, acting_for, answers), ballot_id=ballot.id)
-    request.store.dissents.save(dissent)
-    redraw_business(request, ballot.meeting_id)
-    key = request.audit("dissent saved", ballot=ballot.id, organisation=organisation_id)
-    _announce(request, dissent, ballot, key=key)
+    _save(request, ballot, dissent)
     return show_ballot(request, ballot).prepend(Text("dissent-saved"))
 
 
@@ -324,13 +328,8 @@ def review_item_dissent(
 def save_item_dissent(
     request: Request, agenda_item: AgendaItem, acting_for: ActingFor, answers: Answers
 ) -> Screen:
-    organisation_id = acting_for.organisation_id
-    _find_changeable(request, agenda_item, organisation_id)
     dissent = replace(_new_dissent(request, acting_for, answers), agenda_item_id=agenda_item.id)
-    request.store.dissents.save(dissent)
-    redraw_business(request, agenda_item.meeting_id)
-    key = request.audit("dissent saved", agenda_item=agenda_item.id, organisation=organisation_id)
-    _announce(request, dissent, agenda_item, key=key)
+    _save(request, agenda_item, dissent)
     return show_minutes(request, agenda_item).prepend(Text("dissent-saved"))
 
 
