@@ -48,7 +48,16 @@ from bot.features.roadmap.rules import Event
 from bot.framework.acting import ActingFor
 from bot.framework.i18n import Language
 from bot.framework.messages import ERROR_NOTICE, MessageKind
-from bot.framework.records import access, authorship, copies, editing, files, newcomers, responses
+from bot.framework.records import (
+    access,
+    authorship,
+    copies,
+    editing,
+    files,
+    newcomers,
+    reminders,
+    responses,
+)
 from bot.framework.records.models import Action, Audience, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import JobContext, Request
@@ -221,7 +230,7 @@ def _remind_of_meeting(request: Request) -> None:
 
 def _remind_of_poll(request: Request) -> None:
     missing = responses.list_for(request, load_latest(request, "poll"))
-    responses._send_reminders(_job(request), missing, key="sample")
+    reminders._send_reminders(_job(request), missing, key="sample")
 
 
 def _close_poll(request: Request) -> None:

@@ -26,7 +26,7 @@ from bot.features.polls.forms import POLL_FORM
 from bot.features.roadmap.rows import read_rows
 from bot.framework.forms.checked_reading import read_checked
 from bot.framework.forms.question_types import ParseContext
-from bot.lib.parsing.sentences import Reading
+from bot.lib.parsing.form_reading import Reading
 
 NOW = datetime(2027, 2, 1, 9, tzinfo=ZoneInfo("Europe/Moscow"))
 OLD_PLACE = "12 Mill Lane, room 3"

@@ -24,7 +24,8 @@ from bot.features.minutes import notices as minutes
 from bot.features.people.applications import services as applications
 from bot.framework.forms.question_types import InputKind, Widget
 from bot.framework.forms.questions import MOVE_REASON
-from bot.framework.records import copies, editing, responses
+from bot.framework.records import copies, editing, reminders, responses
+from bot.framework.records.awaited import _missing
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Action, Record, Subject
 from bot.framework.rendered import RenderedScreen
@@ -163,8 +164,8 @@ def _is_current(request: Request, record: Record) -> bool:
 
 
 def _remind(request: Request, record: Record) -> None:
-    if missing := responses._missing(responses.list_for(request, record)):
-        responses._send_reminders(_job(request), missing, key="again")
+    if missing := _missing(responses.list_for(request, record)):
+        reminders._send_reminders(_job(request), missing, key="again")
 
 
 def _correct(request: Request, record: Record) -> None:

@@ -24,7 +24,7 @@ from bot.framework.forms.draft import TYPED_DAY_KEY, Draft, known_day_key
 from bot.framework.forms.form import Form
 from bot.framework.forms.services import load_route
 from bot.framework.request import Request
-from bot.lib.parsing.sentences import number_lines
+from bot.lib.parsing.item_lists import number_lines
 from bot.lib.refusal import Refusal
 from tests.support.labels import ru_prefix
 from tests.support.typed_labels import (

@@ -19,7 +19,7 @@ from bot.features.minutes.models import Content
 from bot.features.people.listings import losses
 from bot.framework import stamps
 from bot.framework.policies import object_ids
-from bot.framework.records import responses
+from bot.framework.records import reminders
 from bot.framework.request import Notification
 from bot.runtime.delivery import timing
 from storage.cards import CardRepository
@@ -141,7 +141,7 @@ def remind_every_day(monkeypatch: pytest.MonkeyPatch) -> None:
         days = (due_at.date() - timedelta(days=count) for count in range(30, -1, -1))
         return {str(day): context.app.calendar.start_of_day(day) for day in days}
 
-    monkeypatch.setattr(responses, "reminder_times", list_mornings)
+    monkeypatch.setattr(reminders, "reminder_times", list_mornings)
 
 
 def let_a_by_election_replace_the_members(monkeypatch: pytest.MonkeyPatch) -> None:

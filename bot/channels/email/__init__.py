@@ -7,9 +7,9 @@ adds the letterhead, greeting and signature, and `rendering` writes the subject,
 `refusals` says whose fault a failure is, and `outage` how long the server is then left alone.
 
 Coming in, `poller` fetches unread emails through `imap`. `parser` reads each of them, with the
-help of `body` and `bounces`. `inbound` passes it to the dispatcher like a chat message, after
-`reply_text` has removed the quotation of our own email. `mailbox_progress` adds the new emails
-that a person has opened first.
+help of `decoding`, `body`, `html_text`, `calendar_replies` and `bounces`. `inbound` passes it to
+the dispatcher like a chat message, after `reply_text` has removed the quotation of our own email.
+`mailbox_progress` adds the new emails that a person has opened first.
 
 Anybody can write to the mailbox, so an email is parsed in a child process with limited memory and
 processor time. Its From header can be forged: the sender counts as verified only if our own mail

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection
 from email.message import Message
 
-from bot.channels.email.body import decode_part, read_header
+from bot.channels.email.decoding import decode_part, read_header
 from bot.lib.vocabulary import email as vocabulary
 
 MAX_REPORT_CHARS = 20_000

@@ -9,7 +9,7 @@ from functools import partial
 from itertools import count
 from typing import Any, cast
 
-from bot.channels.email import body
+from bot.channels.email import decoding
 from bot.channels.email.large_files import LargeFiles
 from bot.lib.limited_process import LimitExceededError
 
@@ -68,7 +68,7 @@ def parse_mime(content: bytes) -> Message:
             [encoded] = cast("list[Message]", part.get_payload())
             if not encoded.keys():
                 encoded["Content-Transfer-Encoding"] = "base64"
-                part.set_payload([message_from_bytes(body.read_bytes(encoded), make_part)])
+                part.set_payload([message_from_bytes(decoding.read_bytes(encoded), make_part)])
     return message
 
 
@@ -78,4 +78,4 @@ def get_placeholder(part: Message) -> str:
 
 
 def _is_base64(part: Message) -> bool:
-    return body.read_header(part, "Content-Transfer-Encoding").lower() == "base64"
+    return decoding.read_header(part, "Content-Transfer-Encoding").lower() == "base64"

@@ -16,7 +16,7 @@ from mimetypes import guess_extension
 
 from imap_tools import MailAttachment
 
-from bot.channels.email import body, bounces
+from bot.channels.email import body, bounces, calendar_replies, decoding
 from bot.channels.email.large_files import LargeFiles
 from bot.channels.email.mime_parts import get_placeholder, parse_mime
 from bot.lib import credentials
@@ -136,7 +136,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         gone_addresses = _list_gone_addresses(message, report, server)
         return Bounce(returned_id, gone_addresses, _find_possible_codes(message), failed_addresses)
 
-    subject = body.read_header(message, "Subject")[:MAX_SUBJECT_CHARS]
+    subject = decoding.read_header(message, "Subject")[:MAX_SUBJECT_CHARS]
     text = body.read_text(message).strip()
     if len(text) > MAX_TEXT_CHARS:
         raise LimitExceededError
@@ -225,7 +225,7 @@ def _list_failed_addresses(message: Message, report: str | None) -> list[str] | 
 
 
 def _read_message_id(message: Message, content: bytes) -> str:
-    message_id = body.read_header(message, "Message-ID")
+    message_id = decoding.read_header(message, "Message-ID")
     if re.fullmatch(r"<[!-~]+>", message_id) and len(message_id) <= MAX_MESSAGE_ID_CHARS:
         return message_id
     return f"<{sha256(content).hexdigest()}@unnamed>"
@@ -239,7 +239,7 @@ def _list_referenced_ids(message: Message) -> list[str]:
 
 def _find_calendar_comment(calendars: Sequence[Message]) -> str:
     for calendar in calendars:
-        if comment := body.calendar_comment(calendar):
+        if comment := calendar_replies.calendar_comment(calendar):
             return comment
     return ""
 
@@ -247,7 +247,7 @@ def _find_calendar_comment(calendars: Sequence[Message]) -> str:
 def _find_calendar_reply(calendars: Sequence[Message]) -> tuple[str, int, str]:
     """Return the UID, version and status of the first reply; empty values if there is none."""
     for calendar in calendars:
-        if reply := body.calendar_reply(calendar):
+        if reply := calendar_replies.calendar_reply(calendar):
             return reply
     return "", 0, ""
 
@@ -286,7 +286,7 @@ def _find_returned_id(message: Message, content: bytes) -> str | None:
     The returned email may also refer to an earlier one. Its own id is in Message-ID or, if a relay
     has replaced that, is the reference whose domain begins with "ref.".
     """
-    text = "\n".join([content.decode("latin-1"), *map(body.decode_part, message.walk())])
+    text = "\n".join([content.decode("latin-1"), *map(decoding.decode_part, message.walk())])
     match = re.search(rf"(?i:message-id):\s*<?{_OUR_MESSAGE_ID}", text)
     match = match or re.search(rf"{_OUR_MESSAGE_ID}ref\.", text)
     match = match or re.search(_OUR_MESSAGE_ID, text)
@@ -296,7 +296,7 @@ def _find_returned_id(message: Message, content: bytes) -> str | None:
 def _find_possible_codes(message: Message) -> tuple[str, ...]:
     """Return what may be sign-in codes, as written, from the subject and all text parts."""
     parts = (part for part in message.walk() if part.get_content_maintype() == "text")
-    texts = [body.read_header(message, "Subject"), *map(body.decode_part, parts)]
+    texts = [decoding.read_header(message, "Subject"), *map(decoding.decode_part, parts)]
     return tuple(credentials.list_possible_codes(" | ".join(texts)))
 
 
@@ -316,7 +316,7 @@ def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[
     for part in sorted(message.walk(), key=_is_inline):
         if part.get_content_type() in except_types or body.is_text(part):
             continue
-        if content := body.read_bytes(part):
+        if content := decoding.read_bytes(part):
             files.append((part, content))
     return files
 
@@ -326,18 +326,18 @@ def _is_inline(part: Message) -> bool:
 
 
 def _is_generated(message: Message) -> bool:
-    precedence = body.read_header(message, "Precedence").lower()
+    precedence = decoding.read_header(message, "Precedence").lower()
     return (
-        body.read_header(message, "Auto-Submitted").lower() not in {"", "no"}
+        decoding.read_header(message, "Auto-Submitted").lower() not in {"", "no"}
         or (precedence in {"bulk", "junk", "auto_reply"} and "List-Id" not in message)
-        or body.read_header(message, "Return-Path") == "<>"
-        or bool(_AUTO_REPLY_SUBJECT.match(body.read_header(message, "Subject")))
+        or decoding.read_header(message, "Return-Path") == "<>"
+        or bool(_AUTO_REPLY_SUBJECT.match(decoding.read_header(message, "Subject")))
     )
 
 
 def _is_auto_reply(message: Message) -> bool:
     return (
-        body.read_header(message, "Auto-Submitted").lower().startswith("auto-replied")
+        decoding.read_header(message, "Auto-Submitted").lower().startswith("auto-replied")
         or any(header in message for header in _AUTO_REPLY_HEADERS)
         or message.get_content_type() == "multipart/report"
     )

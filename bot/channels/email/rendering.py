@@ -15,7 +15,8 @@ from markupsafe import Markup
 from bot.channels.email.content import Content, ContentBuilder, Item, Link, Part, with_heading
 from bot.channels.email.courtesies import find_courtesies
 from bot.channels.email.frame import Frame
-from bot.channels.web.markup import link_urls, name_sections
+from bot.channels.web.autolinks import link_urls
+from bot.channels.web.command_names import name_sections
 from bot.framework.i18n import disable_links, restore_links
 from bot.framework.rendered import RenderedScreen
 from bot.framework.screen import Text

@@ -3,10 +3,12 @@
 * A GET request: `routes` finds the screen that the path names (`urls`), `cards` loads it with its
   sections, `layout` arranges its blocks and buttons, and `rendering` fills a template, with the
   help of `navigation`, `markup` and `timeline`. No template or style names a page.
+  `autolinks` and `command_names` serve emails too.
   `files` makes the responses for downloads and recordings.
 * A POST request: `actions` turns it into an event for the dispatcher, and `redirects` chooses the
   page that shows the reply. The reply waits for that page in `screen_cache`.
 * Forms: `form_pages` and `form_view` show on one page what the chat asks step by step.
+  `prompts` divides each question into a label and a hint.
 * Access: `login`, `sessions`, `limits` and `security_headers`.
 * Pages without a session: `public_pages`, `email_links` and `projector`.
 * Errors: `limits` answers them, and `unavailable` when the cluster is not running.

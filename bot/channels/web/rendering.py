@@ -17,9 +17,11 @@ from starlette.responses import HTMLResponse, Response
 
 from bot.channels.web import layout, urls
 from bot.channels.web.cards import PageCard, find_linked_button, find_way_back, without_offered
+from bot.channels.web.command_names import name_sections
 from bot.channels.web.files import is_inline_image, recording_type, start_download
-from bot.channels.web.markup import name_sections, split_prompt, to_page_html
+from bot.channels.web.markup import to_page_html
 from bot.channels.web.navigation import Viewer
+from bot.channels.web.prompts import split_prompt
 from bot.channels.web.screen_cache import ScreenCache
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Authenticator, Visitor

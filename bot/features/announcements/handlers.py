@@ -35,8 +35,9 @@ from bot.framework.forms.services import (
 )
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
-from bot.framework.records import copies, responses
+from bot.framework.records import call_list, copies, responses
 from bot.framework.records.answered import with_answer
+from bot.framework.records.awaited import is_awaited_from
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
     Editing,
@@ -278,7 +279,7 @@ def _list_meta(request: Request, announcement: Announcement) -> list[Meta]:
 
 
 def _awaits_acknowledgement(request: Request, announcement: Announcement) -> bool:
-    return responses.is_awaited_from(request, request.actor.id, announcement)
+    return is_awaited_from(request, request.actor.id, announcement)
 
 
 # Writing and sending
@@ -454,7 +455,7 @@ def list_held_tasks(request: Request) -> list[Task]:
 def show_place(request: Request, announcement: Announcement, place: Place) -> Screen:
     """Return the screen that a button was on."""
     if place is Place.CALL_LIST and request.actor.is_organiser:
-        return responses.call_list_screen(request, announcement)
+        return call_list.call_list_screen(request, announcement)
     is_on_notice = place is Place.NOTICE and request.is_in_chat
     if not is_on_notice or announcement.cancel_reason:
         return show_announcement(request, announcement)
@@ -488,7 +489,7 @@ def acknowledge(
 
 def show_call_list(request: Request, announcement: Announcement) -> Screen:
     """Show staff which organisations have confirmed, and whom to telephone."""
-    return responses.call_list_screen(request, announcement)
+    return call_list.call_list_screen(request, announcement)
 
 
 @routes.button(

@@ -23,7 +23,9 @@ from bot.framework.forms.question_types import ParseContext, Question
 from bot.framework.forms.questions import Condition
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text
-from bot.lib.parsing.sentences import Reading, Sentence, says
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.patterns import says
+from bot.lib.parsing.sentences import Sentence
 
 
 class _OptionTexts(NamedTuple):

@@ -7,9 +7,11 @@ from functools import cache
 from itertools import filterfalse
 
 from bot.features.assembly.ballot_words import LEGAL_FORM_TITLES, in_both_languages
+from bot.lib.parsing.clauses import EDGES, is_filler
 from bot.lib.parsing.legal_forms import list_spellings
 from bot.lib.parsing.matching import stem
-from bot.lib.parsing.sentences import CUT, EDGES, is_filler, search
+from bot.lib.parsing.patterns import search
+from bot.lib.parsing.sentences import CUT
 from bot.lib.parsing.text import strip_list_markers
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.vocabulary.ballots import EXCLUDING_PATTERN

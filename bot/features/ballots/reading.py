@@ -11,25 +11,15 @@ from bot.features.ballots import forms, legal_form
 from bot.framework.forms.question_types import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.choices import ChoiceKeys, read_choice
+from bot.lib.parsing.clauses import capitalise, is_filler, split_clauses, trim
+from bot.lib.parsing.date_bounds import names_time
 from bot.lib.parsing.deadlines import ask_if_deadline_left, names_span, read_closing
-from bot.lib.parsing.sentences import (
-    CUT,
-    CutText,
-    Reading,
-    Sentence,
-    capitalise,
-    cut_marked_list,
-    is_filler,
-    list_unused,
-    names_time,
-    number_lines,
-    says,
-    split_clauses,
-    split_lines,
-    to_sentences,
-    trim,
-)
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.item_lists import CutText, cut_marked_list, number_lines, split_lines
+from bot.lib.parsing.patterns import says
+from bot.lib.parsing.sentences import CUT, Sentence, to_sentences
 from bot.lib.parsing.text import strip_list_markers
+from bot.lib.parsing.unused_words import list_unused
 from bot.lib.vocabulary import reading as words
 
 DEADLINE = "absentee_open_until"

@@ -27,7 +27,7 @@ from bot.framework.messages import MessageKind, SentMessage
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records.models import Audience, Subject
-from bot.framework.records.responses import find_next_reminder_time
+from bot.framework.records.reminders import find_next_reminder_time
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Screen
 from bot.lib.parsing.person_names import is_full_name

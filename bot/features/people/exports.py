@@ -17,7 +17,7 @@ from bot.framework.feature import Feature
 from bot.framework.i18n import Language
 from bot.framework.parts import page_parts
 from bot.framework.permissions import Permission
-from bot.framework.records.responses import list_organisation_tasks
+from bot.framework.records.response_tasks import list_organisation_tasks
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (

@@ -34,7 +34,7 @@ from bot.lib.parsing.choices import ChoiceKeys, read_choice, read_date_poll
 from bot.lib.parsing.date_checks import read_lines_checked
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
-from bot.lib.parsing.sentences import Reading, list_unused
+from bot.lib.parsing.form_reading import Reading
 from bot.lib.parsing.spoken_dates import read_choice_of_dates, split_choice_of_dates
 from bot.lib.parsing.text import (
     normalise_filled,
@@ -44,6 +44,7 @@ from bot.lib.parsing.text import (
     strip_list_markers,
 )
 from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.unused_words import list_unused
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import NOT_LATER_THAN
 

@@ -29,7 +29,7 @@ from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
-from bot.framework.records import responses
+from bot.framework.records.awaited import is_awaited_from
 from bot.framework.records.declaration import (
     Editing,
     Messages,
@@ -98,7 +98,7 @@ def _becomes_card(request: Request, poll: Poll) -> bool:
     """Only the card knows who may see an anonymous answer, so it replaces an answered notice."""
     if not poll.is_open(request.now):
         return True
-    return poll.is_anonymous and not responses.is_awaited_from(request, request.actor.id, poll)
+    return poll.is_anonymous and not is_awaited_from(request, request.actor.id, poll)
 
 
 def _list_scheduled_ids(context: Context) -> list[int]:

@@ -30,10 +30,13 @@ from bot.framework.forms.reading import TEXTS_KEY
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text, Value
 from bot.lib.parsing import moves
+from bot.lib.parsing.clauses import capitalise
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.document_dates import parse_document_date
-from bot.lib.parsing.sentences import Reading, capitalise, list_dates, list_unused, to_sentences
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.sentences import list_dates, to_sentences
 from bot.lib.parsing.text import has_letters, line_parser, paragraph_parser
+from bot.lib.parsing.unused_words import list_unused
 from bot.lib.refusal import Refusal
 
 MAX_TEXT_CHARS = 500

@@ -23,7 +23,7 @@ from bot.framework.forms.questions import list_participants
 from bot.framework.messages import MessageKind, SentMessage, Sound
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
-from bot.framework.records import access, copies, responses
+from bot.framework.records import access, copies, reminders, responses
 from bot.framework.records.copies import list_listed_ids
 from bot.framework.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
@@ -316,7 +316,7 @@ def _is_reminder_due(job: JobContext, item: ActionItem) -> bool:
     """Return whether a milestone's reminder falls on this morning, or was missed in downtime."""
     if item.stage(job.today) not in {ActionItemStage.PLANNED, ActionItemStage.SOON}:
         return False
-    times = responses.reminder_times(job, rules.deadline(item, job.app.zone)).values()
+    times = reminders.reminder_times(job, rules.deadline(item, job.app.zone)).values()
     return any(job.due_at <= at <= job.now for at in times)
 
 

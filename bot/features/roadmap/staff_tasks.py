@@ -9,7 +9,7 @@ from bot.features.roadmap import callbacks, lifecycle, views
 from bot.features.roadmap.models import ActionItem, ActionItemStage
 from bot.framework.dates import was_due
 from bot.framework.feature import NEAR_FUTURE, Task
-from bot.framework.records import responses
+from bot.framework.records import call_list, responses
 from bot.framework.request import Request
 from bot.framework.screen import Button, Icon, Row, Text
 
@@ -60,5 +60,5 @@ def _as_late(request: Request, item: ActionItem, task: Task) -> Task | None:
     if item.is_backdated or is_forgotten or item.is_for_observer:
         return task
     if item.is_milestone:
-        return replace(task, secondary_button=responses.call_button(item))
-    return None  # `responses.list_tasks` says how many have not reported
+        return replace(task, secondary_button=call_list.call_button(item))
+    return None  # `response_tasks.list_tasks` says how many have not reported

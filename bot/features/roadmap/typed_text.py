@@ -30,8 +30,9 @@ from bot.framework.screen import (
     Text,
     screen,
 )
+from bot.lib.parsing.patterns import says
 from bot.lib.parsing.rich_text import html_to_text_with_urls
-from bot.lib.parsing.sentences import DateWords, list_dates, says, to_sentences
+from bot.lib.parsing.sentences import DateWords, list_dates, to_sentences
 from bot.lib.parsing.text import shorten_line
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import NOT_LATER_THAN

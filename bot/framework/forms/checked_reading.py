@@ -13,7 +13,9 @@ from bot.framework.forms.question_types import ParseContext
 from bot.framework.request import Request
 from bot.lib.parsing.date_checks import MessageDates, fix_days, has_passed_since, survey_dates
 from bot.lib.parsing.date_tokens import tokenise
-from bot.lib.parsing.sentences import Reading, list_dates, says, to_sentences
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.patterns import says
+from bot.lib.parsing.sentences import list_dates, to_sentences
 from bot.lib.refusal import require_target
 from bot.lib.vocabulary.reading import SECOND_THOUGHTS
 

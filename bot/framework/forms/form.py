@@ -16,7 +16,7 @@ from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
     from bot.framework.request import Context, Request
-    from bot.lib.parsing.sentences import Reading
+    from bot.lib.parsing.form_reading import Reading
 
 UnusableChoices = Mapping[tuple[str, str], Refusal]
 """Why a choice cannot be used, by (question key, choice)."""

@@ -21,7 +21,7 @@ from bot.lib.refusal import Refusal
 from bot.lib.threads import call_for_future
 
 if TYPE_CHECKING:
-    from bot.lib.parsing.sentences import Reading
+    from bot.lib.parsing.form_reading import Reading
 
 MAX_CHARS_IN_TRANSACTION = 500
 """Reading so few costs about as much as repeating the transaction."""

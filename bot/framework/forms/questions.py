@@ -29,10 +29,12 @@ from bot.framework.screen import Markup, Text, by_channel, date_with_weekday
 from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_past_date
 from bot.lib.parsing.document_dates import parse_document_date
+from bot.lib.parsing.form_reading import Reading
 from bot.lib.parsing.moves import read_move, split_move
 from bot.lib.parsing.rich_text import html_text_length, sanitise_html
-from bot.lib.parsing.sentences import Reading, list_unused, select_dated
+from bot.lib.parsing.sentences import select_dated
 from bot.lib.parsing.text import paragraph_parser
+from bot.lib.parsing.unused_words import list_unused
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import UNTIL
 from bot.lib.vocabulary.reading import LIMIT

@@ -41,7 +41,9 @@ The modules:
 * `access`: applies a type's policy to the shared buttons.
 * `authorship`: who may change a comment or a report, and telling its author.
 * `cards`: builds a record's card.
-* `editing`, `history`, `copies`, `responses`: the behaviour described above.
+* `editing`, `history`, `copies`: the behaviour described above.
+* `responses`, `awaited`, `reminders`, `response_tasks`: a request's answers, reminders and tasks.
+* `progress_bars`, `call_list`, `copy_as_text`: how staff follow a notice up.
 * `reviews`: the last screen of an edit and of a cancellation.
 * `corrections`, `recalls`: word the messages about an edit and a recall.
 * `reminder_text`, `answered`: repeat a notice under a first line, and with its reader's answer.

@@ -6,11 +6,12 @@ from collections.abc import Sequence
 
 from bot.framework import dates, sending_time
 from bot.framework.records import access, callbacks
+from bot.framework.records.copy_as_text import as_text_button
 from bot.framework.records.declaration import CancelText, type_of
 from bot.framework.records.editing import TELL_CHANGES_JOB, has_anybody_to_tell
 from bot.framework.records.files import file_table
 from bot.framework.records.models import Record, Subject
-from bot.framework.records.responses import as_text_button, with_progress
+from bot.framework.records.progress_bars import with_progress
 from bot.framework.request import Request
 from bot.framework.screen import (
     Aside,

@@ -18,7 +18,7 @@ from bot.framework.forms.question_types import Tell, Widget
 from bot.framework.forms.questions import MOVE_REASON, YES, covering_text, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.policies import authorise_callback
-from bot.framework.records import access, callbacks, copies, history, responses
+from bot.framework.records import access, call_list, callbacks, copies, history, responses
 from bot.framework.records.answered import ReadersAnswers
 from bot.framework.records.corrections import build_correction, correction_key, undoing_key
 from bot.framework.records.declaration import CancelText, RecordType, marker_of, type_of
@@ -318,7 +318,7 @@ def _schedule_correction(context: Context, record: Record, old_times: set[dateti
 
 def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Screen:
     """List, above a response, those whom no message about the record will reach."""
-    calls = responses.whom_to_call(request, saved)
+    calls = call_list.whom_to_call(request, saved)
     if calls:
         response = replace(response.prepend(*calls), live=None)  # a refresh would drop them
     return response
@@ -609,7 +609,7 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     kind = record_type.removal.kind(record) or record_type.name
     heading = Heading(Text.of("record-delete-sure", type=kind), summary=record_type.title(record))
     own_loss = record_type.removal.describe_loss(request, record)
-    lines = (*describe_loss(request, record), *responses.whom_to_call(request, record))
+    lines = (*describe_loss(request, record), *call_list.whom_to_call(request, record))
     return Confirmation(
         [heading, own_loss, *lines],
         Text("record-delete-yes"),

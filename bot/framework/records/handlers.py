@@ -9,13 +9,16 @@ from bot.framework.feature import ANY_RECORD, Feature
 from bot.framework.permissions import Permission
 from bot.framework.records import (
     access,
+    call_list,
     callbacks,
     copies,
+    copy_as_text,
     editing,
     files,
     history,
     newcomers,
-    responses,
+    reminders,
+    response_tasks,
 )
 from bot.framework.records.models import Subject
 from bot.framework.request import Request
@@ -86,16 +89,16 @@ routes.button(
 )(history.erase_old_values)
 
 # Following up on a request
-routes.page(callbacks.ShowCallList, authorise=_may_follow_up)(responses.show_call_list)
+routes.page(callbacks.ShowCallList, authorise=_may_follow_up)(call_list.show_call_list)
 routes.page(callbacks.CopyAsText, permission=Permission.MANAGE, authorise=_may_read)(
-    responses.show_as_text
+    copy_as_text.show_as_text
 )
 routes.button(
     callbacks.RemindByHand,
-    refresh=responses.show_call_list,
+    refresh=call_list.show_call_list,
     authorise=_may_follow_up,
-    rests_on=_on_subject(responses.list_reminder_grounds),
-)(responses.remind_by_hand)
+    rests_on=_on_subject(reminders.list_reminder_grounds),
+)(call_list.remind_by_hand)
 
 # Files
 routes.button(
@@ -129,11 +132,11 @@ routes.job(
     about=ANY_RECORD,
 )
 routes.job(
-    responses.REMIND_JOB, responses.remind, Text("failed-job-remind-of-request"), about=ANY_RECORD
+    reminders.REMIND_JOB, reminders.remind, Text("failed-job-remind-of-request"), about=ANY_RECORD
 )
 
 _HOOKS = Feature(
-    tasks=(responses.list_tasks,),
-    text_handlers={callbacks.ShowCallList: responses.search_call_list},
+    tasks=(response_tasks.list_tasks,),
+    text_handlers={callbacks.ShowCallList: call_list.search_call_list},
 )
 FEATURE = routes.feature(hooks=_HOOKS)

@@ -9,8 +9,11 @@ Nothing here reads the clock or the database. The words that the parsers look fo
 
 * `text`, `rich_text`: plain and formatted text, its length and its clean-up.
 * `text_folding`, `matching`: comparing and finding words, whatever their case and endings.
+* `patterns`: regular expressions that ignore case.
 * `date_tokens`, `datetimes`: "tomorrow 10am". `document_dates`: complete dates, past or future.
-* `sentences`, `spoken_dates`: the parts of a whole message, for the forms that read one.
+* `sentences`, `clauses`, `item_lists`: the parts of a whole message, for the forms that read one.
+* `date_bounds`, `day_lists`, `spoken_dates`: the dates in such a message.
+* `form_reading`, `unused_words`: what a form has read in it, and what is left over.
 * `choices`, `deadlines`, `moves`: what such a message says of a poll, its deadline, or a new date.
 * `person_names`, `phone_and_email`: people and their contact details.
 * `tax_numbers`, `legal_forms`: the numbers and names of organisations.

@@ -14,6 +14,13 @@ from functools import cached_property, lru_cache
 from typing import cast
 from zoneinfo import ZoneInfo
 
+from bot.lib.parsing.clauses import (
+    is_filler,
+    is_only_about_answers,
+    is_quoted,
+    list_content_words,
+    split_clauses,
+)
 from bot.lib.parsing.date_tokens import any_of, tokenise
 from bot.lib.parsing.datetimes import (
     is_minutes_from_now,
@@ -21,22 +28,10 @@ from bot.lib.parsing.datetimes import (
     parse_future_datetime,
     refusal_with_suggestion,
 )
-from bot.lib.parsing.sentences import (
-    DateWords,
-    Sentence,
-    is_filler,
-    is_only_about_answers,
-    is_quoted,
-    list_backward_days,
-    list_content_words,
-    list_dates,
-    says,
-    search,
-    split_clauses,
-    split_lines,
-    split_sentences,
-    to_sentences,
-)
+from bot.lib.parsing.day_lists import list_backward_days
+from bot.lib.parsing.item_lists import split_lines
+from bot.lib.parsing.patterns import says, search
+from bot.lib.parsing.sentences import DateWords, Sentence, list_dates, split_sentences, to_sentences
 from bot.lib.parsing.spoken_dates import (
     is_in_unknown_zone,
     lend_month,

@@ -6,25 +6,22 @@ import re
 from collections.abc import Sequence
 from datetime import datetime
 
-from bot.lib.parsing.date_tokens import any_of
-from bot.lib.parsing.datetimes import is_minutes_from_now
-from bot.lib.parsing.sentences import (
+from bot.lib.parsing.clauses import (
     ENDING,
-    DateWords,
-    Reading,
-    Regex,
-    Sentence,
     is_courtesy,
     is_filler,
     is_only_about_answers,
     is_only_about_end,
     is_quoted,
     list_content_words,
-    list_dates,
-    names_time,
-    says,
     split_clauses,
 )
+from bot.lib.parsing.date_bounds import names_time
+from bot.lib.parsing.date_tokens import any_of
+from bot.lib.parsing.datetimes import is_minutes_from_now
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.patterns import Regex, says
+from bot.lib.parsing.sentences import DateWords, Sentence, list_dates
 from bot.lib.parsing.spoken_dates import (
     list_coming,
     list_days,

@@ -8,29 +8,18 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from itertools import filterfalse
 
+from bot.lib.parsing.clauses import is_quoted, is_reason, list_content_words, split_clauses
+from bot.lib.parsing.date_bounds import MONTH, names_time
 from bot.lib.parsing.date_tokens import SHIFT, any_of
 from bot.lib.parsing.datetimes import (
     add_duration,
     parse_duration,
 )
-from bot.lib.parsing.sentences import (
-    CUT,
-    MONTH,
-    DateWords,
-    Reading,
-    Sentence,
-    is_quoted,
-    is_reason,
-    join_day_spans,
-    list_content_words,
-    list_dates,
-    names_time,
-    repeat_months,
-    says,
-    split_clauses,
-    split_lines,
-    to_sentences,
-)
+from bot.lib.parsing.day_lists import join_day_spans, repeat_months
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.item_lists import split_lines
+from bot.lib.parsing.patterns import says
+from bot.lib.parsing.sentences import CUT, DateWords, Sentence, list_dates, to_sentences
 from bot.lib.parsing.spoken_dates import (
     is_one_moment,
     join_dates,

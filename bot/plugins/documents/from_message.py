@@ -13,8 +13,10 @@ from bot.framework.forms.question_types import Choices, ParseContext
 from bot.framework.forms.reviews import Review
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text, screen
+from bot.lib.parsing.clauses import list_content_words, only_words
 from bot.lib.parsing.deadlines import ask_if_deadline_left, read_closing
-from bot.lib.parsing.sentences import Reading, list_content_words, only_words, to_sentences
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.sentences import to_sentences
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.reading import ANSWERING, COMMENTING

@@ -9,7 +9,7 @@ from textwrap import indent
 
 import pytest
 
-from bot.channels.email.body import html_to_text
+from bot.channels.email.html_text import html_to_text
 from bot.channels.email.reply_text import remove_quotation
 from bot.features.home.weekly_note import WEEKLY_NOTE
 from bot.framework.i18n import Language

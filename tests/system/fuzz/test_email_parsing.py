@@ -7,7 +7,7 @@ from html import escape
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.channels.email.body import html_to_text
+from bot.channels.email.html_text import html_to_text
 from bot.channels.email.parser import Bounce, parse_email
 from bot.channels.email.reply_text import remove_quotation
 from tests.support.steps.emails import make_email

@@ -26,7 +26,7 @@ from bot.features.meetings import services as meetings
 from bot.features.minutes import services as minutes
 from bot.framework.i18n import Language
 from bot.framework.permissions import Actor, Role
-from bot.framework.records import copies, responses
+from bot.framework.records import copies, reminders, responses
 from bot.framework.records.models import Subject
 from bot.framework.records.newcomers import tell_newcomers
 from bot.framework.rendering import Renderer
@@ -61,8 +61,8 @@ def job_at(request: Request, at: datetime, key: str) -> JobContext:
 
 def remind_on_the_last_day(request: Request, record: Meeting) -> None:
     due_at = responses.list_for(request, record)[0].due_at
-    at = responses.reminder_times(request, due_at)["last"]
-    responses.remind(job_at(request, at, Subject.of(record).key))
+    at = reminders.reminder_times(request, due_at)["last"]
+    reminders.remind(job_at(request, at, Subject.of(record).key))
 
 
 def hold_meeting(request: Request) -> None:

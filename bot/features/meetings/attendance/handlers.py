@@ -62,7 +62,7 @@ from bot.framework.forms.subjects import pack_callback
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
-from bot.framework.records import responses
+from bot.framework.records import call_list
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
@@ -133,7 +133,7 @@ def record_rsvp(request: Request, meeting: Meeting, answer: Rsvp, acting_for: Ac
     services.save_rsvp(request, meeting, acting_for, answer)
     if acting_for.is_entered:
         entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
-        return responses.call_list_screen(request, meeting).prepend(entered)
+        return call_list.call_list_screen(request, meeting).prepend(entered)
     card = show_card(request, meeting).with_toast(Text("rsvp-saved"))
     card = for_one_of_several(request, meeting, card, acting_for.organisation_id)
     if answer is not Rsvp.COLLEAGUE:

@@ -42,7 +42,7 @@ from bot.features.meetings.attendance.seats import (
     name_expected,
     name_in_list,
 )
-from bot.framework.records import responses
+from bot.framework.records import reminders, responses
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -326,7 +326,7 @@ def _runner_buttons(request: Request, meeting: Meeting, seats: Sequence[Seat]) -
         return _attendance_buttons(request, meeting, seats)
     if may_edit_rows(request, meeting):
         enter = Button(Text("rsvp-enter"), ShowSeat(meeting.id))
-        return [enter, *responses.list_remind_button(request, meeting)]
+        return [enter, *reminders.list_remind_button(request, meeting)]
     return []
 
 

@@ -24,31 +24,21 @@ from bot.features.meetings.reading.titles import read_title
 from bot.features.meetings.rules import URL
 from bot.framework.forms.question_types import ParseContext
 from bot.framework.request import Request
-from bot.lib.parsing.moves import split_move
-from bot.lib.parsing.sentences import (
-    CUT,
-    EDGES,
+from bot.lib.parsing.clauses import EDGES, is_filler, is_quoted, list_content_words, split_clauses
+from bot.lib.parsing.day_lists import keep_first_days, repeat_months
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.item_lists import (
     CutText,
-    Reading,
-    Sentence,
     cut_marked_list,
     cut_plain_list,
-    is_filler,
-    is_quoted,
-    keep_first_days,
-    list_content_words,
-    list_dates,
-    list_unused,
     number_lines,
-    repeat_months,
-    says,
-    search,
-    split_clauses,
     split_lines,
-    split_sentences,
-    to_sentences,
 )
+from bot.lib.parsing.moves import split_move
+from bot.lib.parsing.patterns import says, search
+from bot.lib.parsing.sentences import CUT, Sentence, list_dates, split_sentences, to_sentences
 from bot.lib.parsing.text import has_list_marker, join_filled, split_list, strip_list_markers
+from bot.lib.parsing.unused_words import list_unused
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER

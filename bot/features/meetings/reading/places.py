@@ -8,20 +8,10 @@ from dataclasses import dataclass
 from itertools import takewhile
 
 from bot.features.meetings.keys import PLACE
-from bot.lib.parsing.sentences import (
-    CUT,
-    EDGES,
-    Reading,
-    Sentence,
-    is_filler,
-    is_quoted,
-    is_reason,
-    list_dates,
-    reword,
-    says,
-    search,
-    split_clauses,
-)
+from bot.lib.parsing.clauses import EDGES, is_filler, is_quoted, is_reason, split_clauses
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.patterns import reword, says, search
+from bot.lib.parsing.sentences import CUT, Sentence, list_dates
 from bot.lib.parsing.text import join_filled
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER

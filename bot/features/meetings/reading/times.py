@@ -10,25 +10,22 @@ from datetime import datetime
 from bot.features.meetings.keys import END, REPLY_BY, START
 from bot.features.meetings.reading.places import EVENT, NAME, REQUEST
 from bot.lib.parsing import spoken_dates
-from bot.lib.parsing.date_tokens import any_of, tokenise
-from bot.lib.parsing.datetimes import parse_duration
-from bot.lib.parsing.moves import Move, read_move
-from bot.lib.parsing.sentences import (
+from bot.lib.parsing.clauses import (
     ENDING,
-    DateWords,
-    Reading,
-    Sentence,
     is_filler,
     is_only_about_answers,
     is_quoted,
-    keep_first_days,
     list_content_words,
-    list_dates,
-    names_time,
-    says,
-    search,
     split_clauses,
 )
+from bot.lib.parsing.date_bounds import names_time
+from bot.lib.parsing.date_tokens import any_of, tokenise
+from bot.lib.parsing.datetimes import parse_duration
+from bot.lib.parsing.day_lists import keep_first_days
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.moves import Move, read_move
+from bot.lib.parsing.patterns import says, search
+from bot.lib.parsing.sentences import DateWords, Sentence, list_dates
 from bot.lib.parsing.spoken_dates import join_dates, list_coming, list_days, resolve
 from bot.lib.vocabulary import reading as words
 from bot.lib.vocabulary.dates import (

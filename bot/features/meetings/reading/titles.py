@@ -7,19 +7,10 @@ from collections.abc import Iterator, Sequence
 
 from bot.features.meetings.keys import TITLE
 from bot.features.meetings.reading.places import EVENT, REQUEST
-from bot.lib.parsing.sentences import (
-    CUT,
-    EDGES,
-    DateWords,
-    Reading,
-    Sentence,
-    capitalise,
-    is_filler,
-    list_dates,
-    reword,
-    says,
-    search,
-)
+from bot.lib.parsing.clauses import EDGES, capitalise, is_filler
+from bot.lib.parsing.form_reading import Reading
+from bot.lib.parsing.patterns import reword, says, search
+from bot.lib.parsing.sentences import CUT, DateWords, Sentence, list_dates
 from bot.lib.parsing.shapes import looks_like_person
 from bot.lib.vocabulary import reading as words
 

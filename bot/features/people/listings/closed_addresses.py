@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.features.home.my_tasks import staff_only
 from bot.features.people.callbacks import ShowListing
 from bot.framework.feature import Feature, Task
-from bot.framework.records.responses import describe_refusal
+from bot.framework.records.call_list import describe_refusal
 from bot.framework.request import Request
 from bot.framework.screen import Button, Icon, Text, joined
 

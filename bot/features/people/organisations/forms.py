@@ -20,6 +20,7 @@ from bot.framework.forms.question_types import Choices, ParseContext, Question, 
 from bot.framework.forms.questions import YES, yes_or_no
 from bot.framework.request import Context
 from bot.framework.screen import Text
+from bot.lib.parsing.form_reading import Reading
 from bot.lib.parsing.organisation_text import (
     TypedText,
     is_list,
@@ -27,7 +28,6 @@ from bot.lib.parsing.organisation_text import (
 from bot.lib.parsing.person_names import NameAndPosition
 from bot.lib.parsing.phone_and_email import reject_contacts
 from bot.lib.parsing.requisites import MAX_SHORT_NAME_CHARS, Requisites, extract_requisites
-from bot.lib.parsing.sentences import Reading
 from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     join_filled,

@@ -10,7 +10,7 @@ from bot.framework.feature import Feature, Task
 from bot.framework.forms.draft import Answers
 from bot.framework.forms.engine import QuestionNeededError
 from bot.framework.permissions import Permission
-from bot.framework.records import responses
+from bot.framework.records import call_list, responses
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
@@ -286,7 +286,7 @@ def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor)
     services.confirm_no_comments(request, review, acting_for)
     receipt = Text.of("review-noted", name=acting_for.name)
     if acting_for.is_entered:
-        return responses.call_list_screen(request, review).prepend(receipt)
+        return call_list.call_list_screen(request, review).prepend(receipt)
     answered = show_review(request, review).amend_options(receipt=receipt)
     return answered.with_toast(Text("record-saved"))
 
@@ -297,7 +297,7 @@ def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor)
 def undo_no_comments(request: Request, review: Review, acting_for: ActingFor) -> Screen:
     services.check_has_no_comments(review, acting_for)
     responses.undo_entry(request, review, acting_for.organisation_id)
-    return responses.call_list_screen(request, review)
+    return call_list.call_list_screen(request, review)
 
 
 @routes.page(callbacks.ShowComment, path="/comments/{}")

@@ -13,7 +13,7 @@ from bot.framework.forms.draft import Answers
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.subjects import pack_ids
 from bot.framework.permissions import Permission
-from bot.framework.records import responses
+from bot.framework.records import call_list
 from bot.framework.records.declaration import (
     Confidentiality,
     Editing,
@@ -187,7 +187,7 @@ def submit_answer(
         receipt = Text.of("figures-entry-saved", name=acting_for.name)
     else:
         receipt = Text.of("figures-entry-undone", name=acting_for.name)
-    return responses.call_list_screen(request, figure_request).prepend(receipt)
+    return call_list.call_list_screen(request, figure_request).prepend(receipt)
 
 
 routes.job(

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from bot.channels.web.markup import name_command
+from bot.channels.web.command_names import name_command
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.labels import en, ru
 from tests.support.plugins import ALL_FEATURES

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.channels.email.body import html_to_text
+from bot.channels.email.html_text import html_to_text
 from bot.channels.email.rendering import render_email
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.i18n import Language

@@ -7,7 +7,7 @@ from urllib.parse import quote
 
 import pytest
 
-from bot.channels.email.body import html_to_text
+from bot.channels.email.html_text import html_to_text
 from bot.channels.email.rendering import render_email
 from bot.channels.email.reply_text import remove_quotation
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen

@@ -8,8 +8,9 @@ import pytest
 
 from bot.features.meetings.agenda_question import AGENDA
 from bot.features.meetings.keys import END, FORMAT, LINK, PLACE, REPLY_BY, START, TITLE
-from bot.lib.parsing.sentences import list_dates, select_reason, to_sentences
+from bot.lib.parsing.sentences import list_dates, to_sentences
 from bot.lib.parsing.spoken_dates import list_days
+from bot.lib.parsing.unused_words import select_reason
 from tests.support.read_text import ASKED, NOW, READERS, list_offered, outcome
 from tests.support.typed_texts import FIXTURES, load_cases
 
