@@ -7,7 +7,8 @@ from dataclasses import asdict
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from bot.features.home.models import ClusterSettings, PublicFigures
+from bot.features.home.models import PublicFigures
+from bot.framework.cluster_settings import ClusterSettings
 from bot.lib.zone_history import EarlierZone
 from storage.sql import Repository, from_micros, from_optional_micros, from_row
 

@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 from bot.framework.callbacks import Callback
 from bot.framework.email_links import subject_of
 from bot.framework.policies import decode_and_authorise
-from bot.framework.request import Context, Request
+from bot.framework.request import Context, NamedOrganisation, Request
 from bot.framework.screen import (
     Avatar,
     Block,
@@ -32,9 +32,6 @@ from bot.framework.screen import (
 from bot.framework.stamps import describe_entry
 from bot.lib.parsing.text_folding import contains_words, pad_numbers
 from bot.lib.refusal import Refusal
-
-if TYPE_CHECKING:
-    from bot.features.people.models import Organisation
 
 FIELD = "acting_for"
 """The name of the callback's field and the handler's parameter. The field is 0 until resolved."""
@@ -127,7 +124,7 @@ def list_candidates(
 
 def _list_for_staff(
     request: Request, acting: Acting, concerned_ids: Collection[int] | None
-) -> list[Organisation]:
+) -> Sequence[NamedOrganisation]:
     if acting.with_former:
         concerned = request.store.organisations.get_many(concerned_ids or ())
         return sorted(concerned.values(), key=lambda organisation: pad_numbers(organisation.name))

@@ -13,10 +13,10 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
+from bot.framework.cluster_settings import ClusterSettings
 from bot.lib.zone_history import build_zone
 
 if TYPE_CHECKING:
-    from bot.features.home.models import ClusterSettings
     from storage.store import Store
 
 _commit_callbacks: ContextVar[Sequence[Callable[[], None]]] = ContextVar("commit callbacks")

@@ -9,13 +9,12 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from bot.framework.callbacks import Callback
-from bot.framework.permissions import Actor, Role
+from bot.framework.permissions import Actor, KnownPerson, Role
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, RecordCallback
 from bot.framework.records.models import Subject
 from bot.lib.address import Address
 
 if TYPE_CHECKING:
-    from bot.features.people.models import Person
     from bot.framework.app_context import AppContext
     from storage.store import Store
 
@@ -56,7 +55,7 @@ def find_subject_page(app: AppContext, subject: Subject) -> Callback | None:
 
 
 def load_link_actor(
-    store: Store, address: Address, person: Person | None, subject: Subject
+    store: Store, address: Address, person: KnownPerson | None, subject: Subject
 ) -> Actor:
     """Build the actor of a link, who need not have consented.
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, fields
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from itertools import chain
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.framework.callbacks import Callback
 from bot.framework.forms.draft import Answers, Draft
@@ -34,8 +34,6 @@ from bot.framework.screen import (
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
-    from bot.features.assembly.models import Ballot, Bilingual, Outcome
-    from bot.features.people.register_columns import RegisterColumns
     from bot.framework.acting import ActingFor
     from bot.framework.forms.reviews import Review
     from bot.framework.records.declaration import RecordType
@@ -115,26 +113,11 @@ DeepLinkHandler = Callable[[Request, str], Screen | None]
 """Handles the payload of a `?start=` link; returns None if it belongs to another feature."""
 
 
-@dataclass(frozen=True)
-class BallotSubject:
-    """The hooks of a kind of object that ballots decide on, such as a body."""
+class Extension:
+    """The base of hooks that a feature defines for others to fill in; see `Feature.extensions`."""
 
-    label: Text
-    """That of the button which leads from a ballot to the object."""
-    show: Callable[[Request, Ballot], Screen]
-    """Shows voters the object, without changing anything."""
-    on_final: Callable[[Context, Ballot, Outcome], None]
-    """Called once, in the transaction that makes a result final."""
-    check_may_open: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
-    """Raises Refusal to stop a ballot from being prepared or opened."""
-    on_opened: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
-    """Called in the transaction that opens a ballot, which shows it to the voters."""
-    word_resolution: Callable[[Context, Ballot], Bilingual | None] = lambda _context, _ballot: None
-    """Returns the `Ballot.subject_resolution` with which a ballot opens."""
-    list_preview_notes: Callable[[Request, Ballot], list[Text]] = lambda _request, _ballot: []
-    """Returns what the organiser should know before publishing."""
-    list_files: Callable[[Request, Ballot], list[str]] = lambda _request, _ballot: []
-    """Returns the references of the object's files, if the user may open them."""
+
+E = TypeVar("E", bound=Extension)
 
 
 @dataclass(frozen=True)
@@ -553,9 +536,6 @@ class Feature:
     receipt.
     """
 
-    register_columns: tuple[RegisterColumns, ...] = ()
-    """Further columns of the register's table and of the export of participants."""
-
     watches: tuple[Watch, ...] = ()
     """Warn of what any button or form does to a feature's records, such as issued minutes.
 
@@ -564,8 +544,12 @@ class Feature:
     A form's review shows them. Any other action is undone until the user has agreed to them.
     """
 
-    ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
-    """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""
+    extensions: Mapping[str, Extension] = field(default_factory=dict)
+    """Hooks whose class belongs to a feature, each under a unique name.
+
+    Ballots decide on a `bot.features.assembly.ballot_subjects.BallotSubject`, whose name is their
+    `subject_kind`. `bot.features.people.register_columns.RegisterColumns` extends the register.
+    """
 
     citations: Mapping[str, Callable[[Context, int], Row]] = field(default_factory=dict)
     """Refer to an object of another feature, such as a decision, by its type and given its id.
@@ -598,6 +582,10 @@ class Feature:
     def closing_jobs(self) -> tuple[str, ...]:
         """The kinds of job that are never given up."""
         return tuple(kind for kind, job_type in self.jobs.items() if job_type.is_closing)
+
+    def select_extensions(self, kind: type[E]) -> dict[str, E]:
+        """Return the `extensions` of one class, by name."""
+        return {name: each for name, each in self.extensions.items() if isinstance(each, kind)}
 
 
 def merge_features(features: Sequence[Feature]) -> Feature:

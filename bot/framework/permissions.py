@@ -4,12 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from bot.lib.address import Address
 
 if TYPE_CHECKING:
-    from bot.features.people.accounts.rules import RoleFacts
     from bot.framework.records.models import Subject
     from storage.store import Store
 
@@ -105,7 +104,35 @@ class Actor:
         return Role.ORGANISER in self.roles
 
 
-def load_actor(address: Address, facts: RoleFacts) -> Actor:
+class KnownPerson(Protocol):
+    """What an `Actor` takes from the record of a person."""
+
+    @property
+    def id(self) -> int: ...
+    @property
+    def ref(self) -> str: ...
+    @property
+    def name(self) -> str | None: ...
+
+
+class RoleSource(Protocol):
+    """What roles are derived from. `store.people.find_role_facts` returns one."""
+
+    @property
+    def person(self) -> KnownPerson: ...
+    @property
+    def is_organiser(self) -> bool: ...
+    @property
+    def votes(self) -> bool | None: ...
+    @property
+    def has_applied(self) -> bool: ...
+    @property
+    def is_guest(self) -> bool: ...
+    @property
+    def is_unreachable(self) -> bool: ...
+
+
+def load_actor(address: Address, facts: RoleSource) -> Actor:
     """Build the actor for a known person."""
     person = facts.person
     role_flags = {

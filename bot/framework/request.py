@@ -24,13 +24,15 @@ from bot.lib.address import EMAIL, TELEGRAM, Address
 from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
-    from bot.features.people.models import Listing, Organisation
     from bot.framework.acting import ActingFor
     from bot.framework.app_context import AppContext  # avoids an import cycle
     from bot.framework.confirmation import Confirmation
     from bot.framework.records.declaration import RecordType
     from storage.outbox import NewMessage
     from storage.store import Store
+
+OWN_ORGANISATIONS_KEY = "own organisations"
+"""The key of `load_once` for the user's participants, as the store returns them."""
 
 R = TypeVar("R", bound=Record)
 T = TypeVar("T")
@@ -39,6 +41,15 @@ RECEIPT_FALLBACK_DELAY = timedelta(seconds=20)
 """How long the queued copy of a receipt waits for the direct reply to make it needless."""
 SYSTEM_ACTOR_REF = "system"
 """The actor recorded in the journal for actions that no person performed."""
+
+
+class NamedOrganisation(Protocol):
+    """As much of an organisation as the framework knows."""
+
+    @property
+    def id(self) -> int: ...
+    @property
+    def name(self) -> str: ...
 
 
 class Recipient(Protocol):
@@ -451,15 +462,13 @@ class Request(Context):
         """Return whether one of the user's roles grants it. No record's `Policy` is applied."""
         return is_allowed(self.actor, permission)
 
-    def list_own_listings(self) -> list[Listing]:
-        """Return the user's present listings (places at an organisation), oldest first."""
-        load = partial(self.store.listings.list_for_person, self.actor.id)
-        return list(self.load_once("own listings", load))
+    def list_own_organisations(self) -> list[NamedOrganisation]:
+        """Return the participants for which the user is listed, even if only as a contact.
 
-    def list_own_organisations(self) -> list[Organisation]:
-        """Return the participants for which the user is listed, even if only as a contact."""
+        For their whole records, see `load_own_organisations` in `bot.features.people.own_records`.
+        """
         load = partial(self.store.organisations.list_participants_for_person, self.actor.id)
-        return list(self.load_once("own organisations", load))
+        return list(self.load_once(OWN_ORGANISATIONS_KEY, load))
 
     def list_own_ids(self) -> list[int]:
         """Return the ids of `list_own_organisations`."""

@@ -42,7 +42,9 @@ INTERNAL_MEMBERS = {
         remove_permission replaced_text edit_form_name cancel_form_name back_from read_answers
         build_notice list_editable
     """,
-    "Feature": "routes forms record_types menu shortcuts dashboard jobs closing_jobs",
+    "Feature": """
+        routes forms record_types menu shortcuts dashboard jobs closing_jobs select_extensions
+    """,
 }
 """What the framework fills in or reads for itself. The page is for those who write a feature."""
 FAMILIAR_TYPES = {"Request", "Context", "Screen", "Text", "Callback", "Permission"}

@@ -39,7 +39,7 @@ opening. `may_cast` in `operations/votes.py` decides that for the screens and th
 votes of at least two people decide a remote ballot by themselves (never in a body that acts under
 a charter), or the minutes are signed. It enters the decision in the register and closes the
 milestone that the ballot names. It also applies the result to the ballot's subject
-(`Feature.ballot_subjects`): a body to fill or add to, or an object of a plug-in.
+(`BallotSubject`): a body to fill or add to, or an object of a plug-in.
 
 Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built
 and stored once. Whoever issued an edition cannot sign it.
@@ -75,7 +75,8 @@ What is here
 * `views`: the phrases that several features show. `ballot_words` shows questions and options, and
   translates the ready-made ones.
 * `callbacks`: the buttons by which these features link to each other, also to one above.
-* `models`: the records.
+* `ballot_subjects`: the hooks of what ballots decide on outside the meeting.
+* `models`: the records, in a module for each subject.
 
 A record or button that only one feature uses is in that feature's own `models` or `callbacks`.
 """

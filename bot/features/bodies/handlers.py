@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_subjects import BallotSubject
 from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.models import (
     ASSEMBLY_ID,
@@ -20,7 +21,7 @@ from bot.features.bodies.callbacks import ApplyForce, NewBody, ShowBody, ShowBod
 from bot.features.home.views import menu_button
 from bot.framework.callbacks import LongJob
 from bot.framework.dates import local_day, month_and_year, with_days_as_details
-from bot.framework.feature import BallotSubject, Feature, MenuSection
+from bot.framework.feature import Feature, MenuSection
 from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
@@ -273,7 +274,7 @@ _ELECTION = BallotSubject(
 )
 
 _HOOKS = Feature(
-    ballot_subjects={BallotSubjectKind.BODY: _ELECTION, BallotSubjectKind.BY_ELECTION: _ELECTION}
+    extensions={BallotSubjectKind.BODY: _ELECTION, BallotSubjectKind.BY_ELECTION: _ELECTION}
 )
 
 FEATURE = routes.feature(BODY, hooks=_HOOKS)

@@ -15,6 +15,7 @@ from bot.features.assembly.operations.votes import find_source, is_staff_in, loa
 from bot.features.assembly.views import show_meeting
 from bot.features.decisions.callbacks import WithdrawDissent
 from bot.features.decisions.views import dissent_text, list_dissents, list_item_roll_ids
+from bot.features.people.own_records import load_own_listings
 from bot.framework.acting import FIELD, Acting, ActingFor
 from bot.framework.callbacks import Callback
 from bot.framework.forms.draft import Answers
@@ -224,7 +225,7 @@ def _check_was_listed(request: Request, dissent: Dissent) -> None:
     This is the rule where there is no ballot to say whose vote would be own.
     """
     is_staff = request.store.votes.has_been_organiser(request.actor.id, since=dissent.at)
-    for listing in request.list_own_listings():
+    for listing in load_own_listings(request):
         is_colleague = (
             listing.organisation_id == dissent.organisation_id and listing.listed_at <= dissent.at
         )

@@ -7,7 +7,8 @@ from dataclasses import replace
 
 from bot.features.home import callbacks, places, time_zone, views
 from bot.features.home.front_page import FRONT_PAGE_PATH
-from bot.features.home.models import INN_COUNTRY, ClusterSettings
+from bot.features.home.models import INN_COUNTRY
+from bot.framework.cluster_settings import ClusterSettings
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import pickers, questions

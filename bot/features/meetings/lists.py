@@ -13,6 +13,7 @@ from bot.features.meetings.attendance.labels import RSVP_LABELS
 from bot.features.meetings.attendance.rules import PROMISES
 from bot.features.meetings.callbacks import ShowPastMeetings
 from bot.features.minutes.models import Edition
+from bot.features.people.own_records import load_own_listings
 from bot.framework.callbacks import Callback
 from bot.framework.dates import clock_time, local_day, month_and_year, weekday_and_time
 from bot.framework.menu import list_tabs
@@ -63,7 +64,7 @@ def upcoming_screen(request: Request) -> Screen:
         empty = Callout("neutral", Text("meetings-none"), text=hint)
         return _tab_screen(request, callbacks.ShowMeetings(), empty)
 
-    listings = request.list_own_listings()
+    listings = load_own_listings(request)
     own_ids = [listing.organisation_id for listing in listings]
     answers = request.store.attendance.list_rsvps([meeting.id for meeting in meetings], own_ids)
     awaited = {response.subject for response in responses.list_owed_by(request, request.actor.id)}

@@ -14,6 +14,7 @@ contact. A row of `organisers` gives them the only staff role.
 * `exports`: spreadsheets to download, with `sheet_columns` and `sheet_labels`.
 * `privacy`: a copy of a person's data, its erasure, and the task to check what that leaves.
 * `activity`: the log of these changes, which all members can read.
+* `own_records`: the user's own listings and organisations.
 * `reachability`: the organisations that a message would miss.
 
 `models`, `callbacks`, `policies` and `labels` are shared by these, and `handlers` registers them.

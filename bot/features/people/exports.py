@@ -10,7 +10,7 @@ from bot.features.people import callbacks
 from bot.features.people.labels import BACK_TO_REGISTER
 from bot.features.people.listings.views import describe_unconfirmed
 from bot.features.people.models import Listing, Organisation
-from bot.features.people.register_columns import ExportColumn
+from bot.features.people.register_columns import ExportColumn, RegisterColumns
 from bot.features.people.sheet_columns import COLUMNS, IDENTITY_COLUMNS
 from bot.features.people.sheet_labels import CHOICES, cell_text, heading
 from bot.framework.feature import Feature
@@ -82,7 +82,7 @@ def participants_table(context: Context, language: Language) -> Sheet:
     """
     translate = _translator(context, language)
     own_columns: list[ExportColumn] = []
-    for columns in context.app.features.register_columns:
+    for columns in context.app.features.select_extensions(RegisterColumns).values():
         own_columns += columns.list_for_export(context, language)
     rows = []
     for organisation, people in _list_participants(context):

@@ -9,6 +9,7 @@ from decimal import Decimal
 from bot.features.people.callbacks import Selection
 from bot.features.people.models import Listing, Organisation
 from bot.framework.callbacks import Callback
+from bot.framework.feature import Extension
 from bot.framework.i18n import Language
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Figure, Table, Text
@@ -43,7 +44,7 @@ class ExportColumn:
 
 
 @dataclass(frozen=True, kw_only=True)
-class RegisterColumns:
+class RegisterColumns(Extension):
     """Further columns of the register. These functions are called only for staff."""
 
     extend_view: Callable[[Request, RegisterView], RegisterView]

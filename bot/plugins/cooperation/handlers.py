@@ -10,6 +10,7 @@ from bot.features.home.views import menu_button
 from bot.features.people.callbacks import MergeOrganisations, ShowOrganisation
 from bot.features.people.exports import export_file_screen
 from bot.features.people.models import Organisation
+from bot.features.people.own_records import load_own_organisations
 from bot.features.roadmap import forms as item_forms
 from bot.features.roadmap import news as roadmap_news
 from bot.features.roadmap.callbacks import ShowActionItem
@@ -463,7 +464,7 @@ def dispute_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
 def show_needs(request: Request) -> Screen:
     """List all needs: the user's own first, then those that their organisation may meet."""
     participants = request.store.organisations.list_participants()
-    own_organisations = request.list_own_organisations()
+    own_organisations = load_own_organisations(request)
     own_ids = request.list_own_ids()
     acting_ids = request.list_acting_ids()
 

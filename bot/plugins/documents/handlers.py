@@ -8,6 +8,7 @@ from dataclasses import replace
 from functools import partial
 
 from bot.features.absentee.proposals import propose
+from bot.features.assembly.ballot_subjects import BallotSubject
 from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import Ballot
 from bot.features.ballots.callbacks import ShowBallotSubject
@@ -16,7 +17,7 @@ from bot.features.inbox.callbacks import SendToOrganisers
 from bot.features.minutes.callbacks import ShowAllMinutes
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
-from bot.framework.feature import BallotSubject, Feature, MenuSection, merge_features
+from bot.framework.feature import Feature, MenuSection, merge_features
 from bot.framework.forms.draft import HIDDEN_KEY, Answers
 from bot.framework.forms.questions import YES, to_picked_id, yes_or_no
 from bot.framework.menu import list_tabs
@@ -530,6 +531,6 @@ FEATURE = merge_features(
     [
         routes.feature(DOCUMENT, VERSION),
         review_handlers.FEATURE,
-        Feature(uploads=uploads.KINDS, ballot_subjects={BALLOT_SUBJECT_KIND: _ADOPTION}),
+        Feature(uploads=uploads.KINDS, extensions={BALLOT_SUBJECT_KIND: _ADOPTION}),
     ]
 )

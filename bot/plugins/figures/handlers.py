@@ -13,7 +13,7 @@ _REGISTER_COLUMNS = RegisterColumns(
     list_for_export=export.list_columns,
     describe_loss=card.describe_loss,
 )
-_HOOKS = Feature(register_columns=(_REGISTER_COLUMNS,), on_merged=(services.merge_values,))
+_HOOKS = Feature(extensions={"figures": _REGISTER_COLUMNS}, on_merged=(services.merge_values,))
 
 FEATURE = merge_features(
     (

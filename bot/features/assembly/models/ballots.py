@@ -155,7 +155,7 @@ class Ballot:
     previous_id: int | None = None
     """The round before this one."""
     subject_kind: str | None = None
-    """What it decides outside the meeting; `Feature.ballot_subjects` applies the result."""
+    """What it decides outside the meeting; its `BallotSubject` applies the result."""
     subject_id: int | None = None
     milestone_id: int | None = None
     """The action item that its decision completes."""

@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
+from bot.features.assembly.ballot_subjects import BallotSubject
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.majorities import (
     apply_body_terms,
@@ -34,7 +35,6 @@ from bot.features.assembly.operations.roll import (
     release_newcomers,
 )
 from bot.features.roadmap.lifecycle import close as close_milestone
-from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
@@ -81,7 +81,7 @@ def find_subject(context: Context, ballot: Ballot) -> BallotSubject | None:
     """Return the hooks of what the ballot decides outside the meeting, if there is such a thing."""
     if ballot.subject_kind is None:
         return None
-    return context.app.features.ballot_subjects.get(ballot.subject_kind)
+    return context.app.features.select_extensions(BallotSubject).get(ballot.subject_kind)
 
 
 def get_body_terms(context: Context, ballot: Ballot) -> VotingTerms:

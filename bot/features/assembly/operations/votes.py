@@ -24,6 +24,7 @@ from bot.features.assembly.operations import absentee, attendance, ballots, inte
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.people.listings.rules import filter_representatives
 from bot.features.people.models import Listing
+from bot.features.people.own_records import load_own_listings
 from bot.framework.request import Context, Request
 from bot.framework.stamps import describe_entry
 from bot.lib.refusal import Refusal
@@ -82,7 +83,7 @@ def find_source(
     request: Request, ballot: Ballot, box: BallotBox, entry: RollEntry
 ) -> VoteSource | None:
     """Return how the user's vote for an organisation would count; None if they cannot cast it."""
-    for listing in request.list_own_listings():
+    for listing in load_own_listings(request):
         is_theirs = listing.organisation_id == entry.organisation_id
         if is_theirs and request.may_act_for(entry.organisation_id):
             return _classify_press(request, ballot, box, entry, listing)

@@ -11,6 +11,7 @@ from bot.features.people.accounts import codes, rules, services, start, views
 from bot.features.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM, UNCONFIRMED
 from bot.features.people.listings import other_copies
 from bot.features.people.models import Act
+from bot.features.people.own_records import load_own_listings
 from bot.framework.callbacks import StartLongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage, Task, merge_features
@@ -60,7 +61,7 @@ def _warn_of_own_name(request: Request, answers: Answers) -> list[Text]:
     if answers["text"] == request.actor.name:
         return []
     warnings = other_copies.quote_full_name(request, request.actor.id)
-    for listing in request.list_own_listings():
+    for listing in load_own_listings(request):
         warnings += other_copies.quote_contact_line_if_named(request, listing)
         if listing.name not in {request.actor.name, answers["text"]}:
             organisation = request.store.organisations.get(listing.organisation_id)
@@ -94,7 +95,7 @@ def save_own_name(request: Request, answers: Answers) -> Screen:
     request.use_daily_quota("own name", str(request.actor.id), MAX_DAILY_NAME_CHANGES)
     request.store.people.rename(request.actor.id, answers["text"])
     request.audit("own name changed", person=request.actor.ref)
-    for listing in request.list_own_listings():
+    for listing in load_own_listings(request):
         activity.record(request, Act.PERSON_RENAMED, listing=listing)
     return show_account(request).prepend(Text("account-name-saved"))
 

@@ -22,7 +22,8 @@ from bot.features.people.organisations.handlers import (
 )
 from bot.features.people.organisations.partners import find_by_words
 from bot.features.people.organisations.rules import CLUSTER_ROLES
-from bot.features.people.register_columns import RegisterView
+from bot.features.people.own_records import load_own_organisations
+from bot.features.people.register_columns import RegisterColumns, RegisterView
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature, FreeMessage, MenuSection
@@ -91,7 +92,7 @@ def filter_directory(request: Request, selection: Selection) -> Screen:
     """List a part of the register, or all of it if the user has nobody in that part."""
     view = load_view(request, selection)
     if request.actor.is_organiser:
-        for columns in request.app.features.register_columns:
+        for columns in request.app.features.select_extensions(RegisterColumns).values():
             view = columns.extend_view(request, view)
     return register_screen(request, view)
 
@@ -275,7 +276,7 @@ def _staff_buttons(view: RegisterView, added: Sequence[Button]) -> list[Button]:
     command_place=CommandPlace(11, MEMBER_ROLES),
 )
 def show_my_organisation(request: Request) -> Screen:
-    organisations = request.list_own_organisations()
+    organisations = load_own_organisations(request)
     if not organisations:
         raise Refusal("organisation-not-listed")
     if len(organisations) == 1:

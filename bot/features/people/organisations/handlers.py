@@ -21,6 +21,7 @@ from bot.features.people.models import (
 from bot.features.people.organisations import forms, rules, services, views
 from bot.features.people.organisations.search_entries import list_search_entries
 from bot.features.people.policies import ORGANISATION_POLICY, may_manage_people
+from bot.features.people.register_columns import RegisterColumns
 from bot.framework.callbacks import LongJob
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
@@ -79,7 +80,7 @@ def _is_relied_on(context: Context, organisation: Organisation) -> bool:
 
 def _describe_loss(context: Context, organisation: Organisation) -> Text | None:
     losses = []
-    for columns in context.app.features.register_columns:
+    for columns in context.app.features.select_extensions(RegisterColumns).values():
         if loss := columns.describe_loss(context, organisation):
             losses.append(loss)
     if not losses:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.people.models import Organisation
+from bot.features.people.own_records import load_own_organisations
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.records import responses
@@ -23,7 +24,7 @@ def list_represented(request: Request, figure_request: FigureRequest) -> list[Or
     if request.actor.link_subject is not None or not figure_request.takes_answers:
         return []
     ids = set(request.list_acting_ids()).intersection(list_asked_ids(request, figure_request))
-    return [each for each in request.list_own_organisations() if each.id in ids]
+    return [each for each in load_own_organisations(request) if each.id in ids]
 
 
 def _may_read(request: Request, figure_request: FigureRequest) -> bool:
