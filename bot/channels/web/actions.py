@@ -17,6 +17,7 @@ from bot.channels.web.form_view import without_chat_step
 from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import (
     find_destination,
+    find_open_page,
     is_replaced,
     referring_url,
     returns_to_origin,
@@ -227,6 +228,12 @@ class WebActions:
             find_url = partial(find_destination, reply=reply, origin=origin)
             url = await self.pages.read_as(visitor, find_url)
             if url and is_replaced(self.pages.app_context.renderer.codec, reply, url):
+                reply = without_actions(reply)
+        if url:
+            find_page = partial(find_open_page, url=url, reply=reply, origin=origin)
+            open_url = await self.pages.read_as(visitor, find_page)
+            if open_url != url:
+                url = open_url
                 reply = without_actions(reply)
         if reply.has_secret:  # a status is shown once, and "Back" must not reveal the choice
             screens.discard(visitor.session_key)

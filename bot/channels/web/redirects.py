@@ -5,18 +5,19 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from dataclasses import replace
-from urllib.parse import unquote
+from urllib.parse import unquote, urlsplit
 
 from starlette.requests import Request as HttpRequest
 
 from bot.channels.web import urls
-from bot.channels.web.cards import load_screen
+from bot.channels.web.cards import find_way_back, load_screen
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.callbacks import CallbackCodec
+from bot.framework.policies import decode_and_authorise
 from bot.framework.rendered import RenderedButton
 from bot.framework.request import Request
 from bot.framework.screen import ButtonKind, Screen, Section
-from bot.lib.refusal import Refusal
+from bot.lib.refusal import Refusal, is_refused
 from bot.runtime.inbound.reply import Reply
 from storage.database import suppress_write_attempt
 
@@ -68,6 +69,24 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     if not source:
         return None
     return urls.to_path(codec, source)
+
+
+def find_open_page(request: Request, url: str, reply: Reply, origin: str) -> str:
+    """Return `url`, or the nearest page that the user may open if an action has closed it to them.
+
+    That is `origin`, then the way back from the reply, then the start page.
+    """
+    candidates = [url, origin]
+    if way_back := find_way_back(reply.rendered):
+        candidates.append(urls.to_path(request.app.renderer.codec, way_back.data))
+    return next((each for each in candidates if _may_open(request, each)), "/")
+
+
+def _may_open(request: Request, url: str) -> bool:
+    data = urls.to_callback_data(request.app.renderer.codec, unquote(urlsplit(url).path))
+    if not data:  # a form or a command, whose page checks that itself
+        return True
+    return not is_refused(lambda: decode_and_authorise(request, data))
 
 
 def returns_to_origin(request: Request, reply: Reply, origin: str) -> bool:

@@ -413,6 +413,19 @@ async def test_the_drafter_deletes_a_wrong_draft_and_its_ballot_cannot_be_sent(c
     assert await cluster.rows("SELECT id FROM ballots") == []
 
 
+async def test_deleting_ones_own_draft_on_the_website_leads_to_the_library(cluster: World):
+    await add_document(cluster, strategy_file(), drafter=DRAFTERS_NAME)
+    await add_version(cluster, strategy_file(999), person=DRAFTER)
+    browser = await telegram_user_browser(cluster, DRAFTER)
+    await browser.opens("/documents/1")
+    await browser.presses(ru("version-number", edition=2))
+
+    page = await browser.presses(ru("record-delete"), ru("record-delete-yes"))
+
+    assert ru("record-deleted") in page
+    assert browser.url == "/documents"
+
+
 async def test_a_mere_contact_cannot_act_for_the_drafter(cluster: World):
     await add_document(cluster, strategy_file(), drafter=DRAFTERS_NAME)
     await cluster.execute("UPDATE listings SET role = 'contact' WHERE organisation_id = 1")

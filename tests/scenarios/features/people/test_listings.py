@@ -318,6 +318,18 @@ async def test_a_member_cannot_rename_somebody_by_listing_their_address(
     assert "Секретарёва" not in await cluster.says(ANNA, "/organisation")
 
 
+async def test_ending_ones_own_listing_on_the_website_leads_home(cluster: EmailWorld) -> None:
+    await add_colleague(cluster, IMPLANT)
+    browser = await telegram_user_browser(cluster, COLLEAGUE)
+    [(listing_id,)] = await cluster.rows("SELECT MAX(id) FROM listings")
+    await browser.opens(f"/people/{listing_id}")
+
+    page = await browser.presses(ru("record-delete"), ru("record-delete-yes"))
+
+    assert ru("record-deleted") in page
+    assert browser.url == "/"
+
+
 async def test_a_member_cannot_end_somebody_elses_emailed_links(cluster: EmailWorld) -> None:
     await call_meeting(cluster)
     [notice] = cluster.mail.emails_to(ORLOVAS_EMAIL)
