@@ -126,7 +126,7 @@ class CellType(StrEnum):
     NUMBER = "number"
     """A real number of a workbook, written with a full stop and perhaps a unit."""
     NUMBER_WITHOUT_FORMAT = "number_without_format"
-    """The same from an XLS file, where 0.15 may be shown as 15%."""
+    """The same from a file whose formats cannot be read, where 0.15 may be shown as 15%."""
     SHIFTED = "shifted"
     """Its row has more cells than the header, as when a decimal comma has split a number."""
 

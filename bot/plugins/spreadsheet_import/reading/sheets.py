@@ -29,6 +29,7 @@ from bot.plugins.spreadsheet_import.reading.trimming import (
     TrimmedSheet,
     copy_with_parts,
 )
+from bot.plugins.spreadsheet_import.reading.xls import read_xls_styles
 from bot.plugins.spreadsheet_import.reading.xlsx import trim_xlsx
 from bot.plugins.spreadsheet_import.repairs import unwrap_cell
 
@@ -134,13 +135,17 @@ def read_sheets(content: bytes) -> dict[str, list[Row]]:
 
 def _read_workbook(content: bytes) -> Iterator[tuple[str, list[Row]]]:
     _check_unpacked_size(content)
+    xls_styles = read_xls_styles(content) if content.startswith(OLE_MAGIC) else {}
     file, trimmed_sheets = _trim(content)
     try:
         book = calamine.CalamineWorkbook.from_filelike(file)
         for sheet in book.sheets_metadata:
             if sheet.visible is calamine.SheetVisibleEnum.Visible:
                 cells = book.get_sheet_by_name(sheet.name)
-                yield sheet.name, _read_sheet(cells, trimmed_sheets.get(sheet.name))
+                if sheet.name in trimmed_sheets:
+                    yield sheet.name, _read_trimmed_sheet(cells, trimmed_sheets[sheet.name])
+                else:
+                    yield sheet.name, _read_whole_sheet(cells, xls_styles.get(sheet.name))
     except calamine.PasswordError:
         raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
     except calamine.CalamineError:
@@ -170,22 +175,32 @@ def _trim(content: bytes) -> tuple[io.BytesIO, dict[str, TrimmedSheet]]:
     raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
 
 
-def _read_sheet(cells: calamine.CalamineSheet, trimmed: TrimmedSheet | None) -> list[Row]:
+def _read_trimmed_sheet(cells: calamine.CalamineSheet, trimmed: TrimmedSheet) -> list[Row]:
     if cells.start is None:
         return []
-    numbered_rows: Iterable[tuple[int, Sequence[object]]]
-    if trimmed:
-        styles = trimmed.styles
-        numbered_rows = zip(trimmed.row_numbers, cells.iter_rows(), strict=False)
-    else:
+    numbered_rows = zip(trimmed.row_numbers, cells.iter_rows(), strict=False)
+    grid = _to_grid(numbered_rows, cells.start[1], trimmed.styles)
+    if trimmed.is_oversized:
+        return _list_first_rows(grid, trimmed.styles)
+    if trimmed.has_far_cells:
+        return FirstColumns(_list_shown_rows(grid, trimmed.styles))
+    return _list_shown_rows(grid, trimmed.styles)
+
+
+def _read_whole_sheet(cells: calamine.CalamineSheet, styles: SheetStyles | None) -> list[Row]:
+    """Read a sheet of an XLS file or of a damaged one, whose `styles` are None."""
+    if cells.start is None:
+        return []
+    if styles is None:
         styles = SheetStyles(is_known=False, merged=list(cells.merged_cell_ranges or ()))
-        numbered_rows = enumerate(cells.iter_rows())
-    grid = _to_grid(numbered_rows, cells.start[1], styles)
-    if (trimmed and trimmed.is_oversized) or (not trimmed and len(grid) > MAX_ROWS):
-        return FirstRows(_list_shown_rows(dict(islice(grid.items(), GLANCED_ROWS)), styles))
-    if trimmed and trimmed.has_far_cells:
-        return FirstColumns(_list_shown_rows(grid, styles))
+    grid = _to_grid(enumerate(cells.iter_rows()), cells.start[1], styles, limit=MAX_ROWS + 1)
+    if len(grid) > MAX_ROWS:
+        return _list_first_rows(grid, styles)
     return _list_shown_rows(grid, styles)
+
+
+def _list_first_rows(grid: _Grid, styles: SheetStyles) -> FirstRows:
+    return FirstRows(_list_shown_rows(dict(islice(grid.items(), GLANCED_ROWS)), styles))
 
 
 def _check_unpacked_size(content: bytes) -> None:
@@ -200,9 +215,12 @@ def _check_unpacked_size(content: bytes) -> None:
 
 
 def _to_grid(
-    rows: Iterable[tuple[int, Sequence[object]]], first_column: int, styles: SheetStyles
+    rows: Iterable[tuple[int, Sequence[object]]],
+    first_column: int,
+    styles: SheetStyles,
+    limit: int | None = None,
 ) -> _Grid:
-    """Return the rows that are not blank. Of an untrimmed sheet, only one more than MAX_ROWS.
+    """Return the rows that are not blank, and no more than `limit` of them.
 
     Args:
         first_column: How many empty columns `rows` lack at their start.
@@ -217,7 +235,7 @@ def _to_grid(
                 texts[column] = _cell_text(value, (row, column), styles)
         if any(map(str.strip, texts.values())):
             grid[row] = texts
-        if len(grid) > MAX_ROWS and not styles.is_known:
+        if len(grid) == limit:
             break
     return grid
 

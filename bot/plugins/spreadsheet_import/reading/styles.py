@@ -31,4 +31,4 @@ class SheetStyles:
     uncalculated: list[Place] = field(default_factory=list)
     """The formulas whose results the file does not have."""
     merged: list[tuple[Place, Place]] = field(default_factory=list)
-    """The first and last cell of each merged range of an ODS or XLSX file."""
+    """The first and last cell of each merged range."""
