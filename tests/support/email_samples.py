@@ -230,7 +230,7 @@ def _remind_of_meeting(request: Request) -> None:
 
 def _remind_of_poll(request: Request) -> None:
     missing = responses.list_for(request, load_latest(request, "poll"))
-    reminders._send_reminders(_job(request), missing, key="sample")
+    reminders.send_reminders(_job(request), missing, key="sample")
 
 
 def _close_poll(request: Request) -> None:

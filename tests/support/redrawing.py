@@ -25,7 +25,7 @@ from bot.features.people.applications import services as applications
 from bot.framework.forms.question_types import InputKind, Widget
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.records import copies, editing, reminders, responses
-from bot.framework.records.awaited import _missing
+from bot.framework.records.awaited import select_missing
 from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Action, Record, Subject
 from bot.framework.rendered import RenderedScreen
@@ -164,8 +164,8 @@ def _is_current(request: Request, record: Record) -> bool:
 
 
 def _remind(request: Request, record: Record) -> None:
-    if missing := _missing(responses.list_for(request, record)):
-        reminders._send_reminders(_job(request), missing, key="again")
+    if missing := select_missing(responses.list_for(request, record)):
+        reminders.send_reminders(_job(request), missing, key="again")
 
 
 def _correct(request: Request, record: Record) -> None:
