@@ -7,6 +7,7 @@ from datetime import datetime
 from sqlite3 import Row
 
 from bot.framework.forms.draft import Draft, ShownReview
+from storage.draft_controls import dump_control, load_control
 from storage.message_retention import UNCHANGED_DRAFT_TTL
 from storage.sql import Repository, from_micros, from_row
 
@@ -54,6 +55,8 @@ class DraftRepository(Repository):
             version=draft.version,
             is_open=int(is_open),
             initial_answers=json.dumps(dict(draft.initial_answers), ensure_ascii=False),
+            control=dump_control(draft.control),
+            initial_control=dump_control(draft.initial_control),
             changed_at=now,
         )
 
@@ -121,4 +124,6 @@ def _draft_from_row(row: Row) -> Draft:
         row,
         answers=json.loads(row["answers"]),
         initial_answers=json.loads(row["initial_answers"]),
+        control=load_control(row["control"]),
+        initial_control=load_control(row["initial_control"]),
     )

@@ -18,6 +18,7 @@ from collections.abc import Callable
 from contextlib import closing
 from pathlib import Path
 
+from storage.migrations.control_keys import move_control_keys
 from storage.migrations.news_keys import convert_news_keys
 from storage.sql import RawConnection
 
@@ -251,6 +252,7 @@ def _apply(
             drop_views(connection, path.parent)
         for statement in split_statements(path.read_text(encoding="utf-8")):
             connection.execute(statement)
+        move_control_keys(connection, version)
         record_checksum(connection, version, path.parent)
         connection.execute(f"PRAGMA application_id = {_APPLICATION_ID}")
         connection.execute(f"PRAGMA user_version = {version}")

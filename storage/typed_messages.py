@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import json
-from dataclasses import asdict
 from datetime import datetime
 from sqlite3 import Row
 
 from bot.framework.forms.draft import Draft
 from bot.framework.forms.typed_messages import TypedMessage
 from bot.framework.records.models import Subject
+from storage.draft_controls import dump_control, load_control
 from storage.message_retention import TYPED_MESSAGE_TTL
 from storage.sql import Repository, from_row
 
@@ -29,9 +29,11 @@ class TypedMessageRepository(Repository):
         )
 
     def save(self, person_id: int, message: TypedMessage, now: datetime) -> None:
-        params = asdict(message)
+        params = dict(vars(message))
         params["given"] = json.dumps(message.given, ensure_ascii=False)
         params["earlier"] = json.dumps(message.earlier, ensure_ascii=False)
+        params["given_control"] = dump_control(message.given_control)
+        params["earlier_control"] = dump_control(message.earlier_control)
         self._sql.change("upsert_typed_message", **params, person_id=person_id, now=now)
 
     def move_to_record(self, person_id: int, draft: Draft, record: Subject) -> None:
@@ -63,5 +65,11 @@ def _record_params(record: Subject) -> dict[str, str | int]:
 
 
 def _from_row(row: Row) -> TypedMessage:
-    given = json.loads(row["given"])
-    return from_row(TypedMessage, row, given=given, earlier=json.loads(row["earlier"]))
+    return from_row(
+        TypedMessage,
+        row,
+        given=json.loads(row["given"]),
+        earlier=json.loads(row["earlier"]),
+        given_control=load_control(row["given_control"]),
+        earlier_control=load_control(row["earlier_control"]),
+    )

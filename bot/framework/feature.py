@@ -11,7 +11,7 @@ from itertools import chain
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.framework.callbacks import Callback
-from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission, Role, is_allowed
@@ -248,7 +248,7 @@ class FormRoute:
     """False if `warning` is only for the chat, and a page submits at once."""
     marker: Callable[[Request], Marker | None] = lambda _request: None
     """Returns what opens the form's messages in a chat."""
-    submit_label: Callable[[Request, Answers], Text] | None = None
+    submit_label: Callable[[Request, FormState], Text] | None = None
     """Returns the label of the review's button, where that depends on the answers."""
     authorise: Callable[[Request, int], object] | None = None
     """Given the subject, raises Refusal if the form no longer applies, as to a cancelled record."""

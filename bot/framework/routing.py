@@ -33,7 +33,7 @@ from bot.framework.feature import (
     merge_features,
 )
 from bot.framework.forms.callbacks import StepCallback
-from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
@@ -69,6 +69,7 @@ class Routes:
     * `acting_for`: an `ActingFor`, if the route has `acting`;
     * `answers`: those of the submitted form;
     * `initial_answers`: those with which that form opened, to tell what the user has changed;
+    * `draft`: its `Draft`, for what is in `Draft.control`;
     * `callback`: the callback itself, for a handler that serves several types.
 
     The same goes for the functions given as `refresh`, `confirm`, `authorise`, `initial` and
@@ -327,7 +328,7 @@ class Routes:
         initial: Callable[..., Answers] | None = None,
         preview: Callable[..., Review | Text] | None = None,
         is_reviewed_on_page: bool = True,
-        submit_label: Callable[[Request, Answers], Text] | None = None,
+        submit_label: Callable[[Request, FormState], Text] | None = None,
         checks: Mapping[str, AnswerCheck] | None = None,
         acting: Acting | None = None,
         sending_jobs: Sequence[str] = (),
@@ -344,8 +345,8 @@ class Routes:
             command: A chat command that opens the form too, with 0 in any field of the callback.
                 Any text after it is the first answer.
             command_place: As in `Routes.page`.
-            initial: Returns defaults that depend on the moment or the subject. It may raise
-                `Refusal` to keep the form from being opened.
+            initial: Returns defaults that depend on the moment or the subject, or a `FormState` to
+                hide questions too. It may raise `Refusal` to keep the form from being opened.
             preview: Returns what submitting will do. With it, a page has a review too.
                 The review's button is refused once the review would read differently.
             is_reviewed_on_page: False if `preview` is only for the chat.
@@ -573,6 +574,7 @@ def _call(
     if draft:
         values["answers"] = draft.answers
         values["initial_answers"] = draft.initial_answers
+        values["draft"] = draft
     arguments: list[object] = []
     for name in _parameter_names(function):
         if name == acting_module.FIELD:
@@ -680,4 +682,5 @@ def _available_types(
     if route.opens_form:
         available["answers"] = Answers
         available["initial_answers"] = Answers
+        available["draft"] = Draft
     return available

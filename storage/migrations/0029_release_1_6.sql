@@ -325,3 +325,13 @@ ON identities (channel, REPLACE(REPLACE(REPLACE(address, '.', ''), '-', ''), '_'
 
 -- The legal form of the specialised organisation, for a cluster that chose it without a ballot here.
 ALTER TABLE cluster_settings ADD COLUMN legal_form TEXT;
+
+-- =============================================================================
+-- What steers a draft is not among its answers
+-- =============================================================================
+
+-- Each is a JSON object; see storage/draft_controls.py. control_keys.py fills them, right after this file.
+ALTER TABLE drafts ADD COLUMN control TEXT NOT NULL DEFAULT '{}';
+ALTER TABLE drafts ADD COLUMN initial_control TEXT NOT NULL DEFAULT '{}';
+ALTER TABLE typed_messages ADD COLUMN given_control TEXT NOT NULL DEFAULT '{}';
+ALTER TABLE typed_messages ADD COLUMN earlier_control TEXT NOT NULL DEFAULT '{}';

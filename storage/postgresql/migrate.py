@@ -26,6 +26,7 @@ from storage.migrate import (
     list_migrations_after,
     record_checksum,
 )
+from storage.migrations.control_keys import move_control_keys
 from storage.migrations.news_keys import convert_news_keys
 from storage.postgresql.adapter import Adapter
 from storage.postgresql.schema import translate
@@ -67,6 +68,7 @@ def apply_migrations(
             if version > LAST_VERSION_WITH_VIEWS:
                 drop_views(connection, folder)
             connection.driver.execute(_read_script(path).encode(), prepare=False)
+            move_control_keys(connection, version)
             connection.execute(
                 "UPDATE schema_version SET version = :version, checksum = :checksum",
                 {"version": version, "checksum": _APPLICATION_ID},

@@ -1,24 +1,26 @@
 -- name: find_open_draft^
 -- Find the draft that currently receives the person's messages.
-SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts WHERE person_id = :person_id AND is_open = 1;
+SELECT form, subject, step, answers, version, initial_answers, control, initial_control, changed_at FROM drafts
+WHERE person_id = :person_id AND is_open = 1;
 
 -- name: find_draft^
 -- Find a person's draft of a form, whether it is open or closed.
-SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
+SELECT form, subject, step, answers, version, initial_answers, control, initial_control, changed_at FROM drafts
 WHERE person_id = :person_id AND form = :form AND subject = :subject AND is_discarded = 0;
 
 -- name: find_draft_by_version^
 -- Find the draft with the version that a button carries; no row if it has changed since.
-SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
+SELECT form, subject, step, answers, version, initial_answers, control, initial_control, changed_at FROM drafts
 WHERE person_id = :person_id AND version = :version AND is_discarded = 0;
 
 -- name: upsert_draft!
 -- Insert or overwrite a draft. To open it, run close_open_draft first: a person can have only one open draft.
 -- If a page saves the draft that is open in the chat, it keeps its time: that tells how old the chat's question is.
-INSERT INTO drafts (person_id, form, subject, step, answers, version, initial_answers, is_open, changed_at)
-VALUES (:person_id, :form, :subject, :step, :answers, :version, :initial_answers, :is_open, :changed_at)
+INSERT INTO drafts (person_id, form, subject, step, answers, version, initial_answers, control, initial_control, is_open, changed_at)
+VALUES (:person_id, :form, :subject, :step, :answers, :version, :initial_answers, :control, :initial_control, :is_open, :changed_at)
 ON CONFLICT (person_id, form, subject) DO UPDATE
 SET step = excluded.step, answers = excluded.answers, version = excluded.version, initial_answers = excluded.initial_answers,
+    control = excluded.control, initial_control = excluded.initial_control,
     is_open = CASE WHEN excluded.is_open = 1 THEN 1 ELSE drafts.is_open END,
     changed_at = CASE WHEN excluded.is_open < drafts.is_open THEN drafts.changed_at ELSE excluded.changed_at END;
 
@@ -61,7 +63,8 @@ DELETE FROM drafts WHERE person_id = :person_id AND is_discarded = 1;
 -- name: delete_unchanged_drafts!
 -- Delete closed drafts that are discarded, or still have only their initial answers.
 -- Full scan: hourly; a few drafts for each person.
-DELETE FROM drafts WHERE changed_at <= :before AND is_open = 0 AND (is_discarded = 1 OR answers = initial_answers);
+DELETE FROM drafts WHERE changed_at <= :before AND is_open = 0
+    AND (is_discarded = 1 OR (answers = initial_answers AND control = initial_control));
 
 -- name: delete_form_draft!
 -- Delete a draft in any state.
@@ -69,7 +72,7 @@ DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :
 
 -- name: list_drafts_for_person
 -- List a person's drafts: the open draft, then the most recently changed first.
-SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
+SELECT form, subject, step, answers, version, initial_answers, control, initial_control, changed_at FROM drafts
 WHERE person_id = :person_id AND is_discarded = 0
 ORDER BY is_open DESC, changed_at DESC, form, subject;
 

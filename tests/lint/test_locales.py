@@ -18,6 +18,7 @@ from fluent.syntax import ast as ftl
 from bot.features.home.commands import describe_command
 from bot.framework.feature import FormRoute
 from bot.framework.forms import text_keys
+from bot.framework.forms.draft import FormState
 from bot.framework.i18n import zone_text_key
 from bot.framework.menu import SECTION_LABELS
 from bot.framework.records.declaration import CancelText
@@ -163,7 +164,7 @@ def list_required_form_keys(route: FormRoute) -> set[str]:
     if has_review and not (form.submit_label or route.submit_label):
         keys.add(text_keys.submit_key(form))
     for question in form.questions:
-        keys.add(text_keys.prompt_key(form, question, answers={}))
+        keys.add(text_keys.prompt_key(form, question, FormState()))
         keys.update(text_keys.choice_key(question, choice) for choice in question.choices)
         # A form of one step lists no answers, but a picker without options is named in a refusal.
         if not form.has_single_step or question.is_picker:
@@ -178,7 +179,7 @@ def list_optional_keys() -> set[str]:
         if route.form.submit_label is None:  # a page has the button even if there is no review
             keys.add(text_keys.submit_key(route.form))
         for question in route.form.questions:
-            keys.add(text_keys.field_key(route.form, question, answers={}))
+            keys.add(text_keys.field_key(route.form, question, FormState()))
     for record_type in ALL_FEATURES.record_types.values():
         keys.add(record_type.replaced_text.key)
     keys.update(f"record-name-{name}" for name in ALL_FEATURES.policies)  # for their own wording

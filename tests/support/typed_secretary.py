@@ -20,7 +20,7 @@ from bot.features.meetings.agenda.parser import decode_agenda
 from bot.features.meetings.keys import FORMAT, START
 from bot.framework.callbacks import Callback
 from bot.framework.forms import callbacks, engine, reading, views
-from bot.framework.forms.draft import TYPED_DAY_KEY, Draft, known_day_key
+from bot.framework.forms.draft import Draft, known_day_key
 from bot.framework.forms.form import Form
 from bot.framework.forms.services import load_route
 from bot.framework.request import Request
@@ -134,7 +134,7 @@ class Secretary:
             if draft.subject and _find(shown, callbacks.AddUnusedWords):  # a move
                 self.dialogue.offers.append(("reason", self.dialogue.left_out.strip(": \n")))
             return _find(shown, callbacks.SubmitForm)
-        if draft.step == START and TYPED_DAY_KEY in draft.answers:
+        if draft.step == START and draft.control.typed_day:
             return self._choose_hour()
         return self._choose_answer(request, draft, shown)
 

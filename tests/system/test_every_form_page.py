@@ -13,7 +13,7 @@ import pytest
 from bot.features.assembly.models import FOR
 from bot.features.people.callbacks import AcceptAsListed
 from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
-from bot.framework.forms.draft import Draft
+from bot.framework.forms.draft import Draft, FormState
 from bot.framework.forms.engine import new_draft
 from bot.framework.forms.fields import is_asked_apart, page_questions
 from bot.framework.forms.subjects import pack_callback
@@ -184,7 +184,7 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
         else:
             draft = new_draft(route.form, subject_id=packed_subjects.get(name, int(needs_subject)))
         if route.form.questions and is_asked_apart(route.form, route.form.questions[0]):
-            draft = replace(draft, step=page_questions(route.form, {})[0].key)
+            draft = replace(draft, step=page_questions(route.form, FormState())[0].key)
         with patch("bot.channels.web.actions.get_resumable_draft", return_value=draft):
             await page.opens(f"/forms/{name}")
         labels = re.findall("<legend.*?</legend>", page.html, re.DOTALL)

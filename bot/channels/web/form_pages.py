@@ -27,7 +27,7 @@ from bot.channels.web.sessions import (
     read_form_field,
 )
 from bot.framework.forms.callbacks import EditAnswer, ResumeForm
-from bot.framework.forms.draft import WARNED_KEY, Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.engine import REVIEW_STEP
 from bot.framework.forms.question_types import Question, Widget
 from bot.framework.forms.services import load_route
@@ -161,7 +161,7 @@ class FormPages:
         """
         draft = await self.actions.find_draft(visitor, _form_address(request))
         is_saved = draft != before
-        if draft is None or (is_saved and WARNED_KEY in draft.answers):
+        if draft is None or (is_saved and draft.control.warned):
             return await self.actions.redirect_to_reply(request, visitor, reply)
         questions = await self._list_questions(request, visitor)
         texts = await _read_texts(request, questions)
@@ -256,7 +256,7 @@ def _select_unsaved_texts(
         text = texts.get(question.key)
         if not text or question.key in draft.answers:
             continue
-        suggested_values = [value for _, value in question.suggest(draft.answers).answers]
+        suggested_values = [value for _, value in question.suggest(draft.state).answers]
         if text not in suggested_values:
             unsaved[question.key] = text
     return unsaved
@@ -265,7 +265,7 @@ def _select_unsaved_texts(
 def _has_unsaved_text(
     questions: Sequence[Question], draft: Draft, texts: Mapping[str, str]
 ) -> bool:
-    asked = [question for question in questions if question.applies(draft.answers)]
+    asked = [question for question in questions if question.applies(draft.state)]
     return bool(_select_unsaved_texts(asked, draft, texts))
 
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 
 from bot.framework.forms import engine, fields, pickers, services, text_keys, views
 from bot.framework.forms.callbacks import EditAnswer, LeaveForm
-from bot.framework.forms.draft import Answers, Draft, list_hidden_keys, merge
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Question, Widget, always_ask
 from bot.framework.forms.questions import NO
@@ -86,7 +86,7 @@ def load_form_view(
     submit_key = request.app.renderer.translator.choose_key(
         text_keys.submit_key(route.form), "form-complete"
     )
-    questions = fields.page_questions(route.form, draft.answers)
+    questions = fields.page_questions(route.form, draft.state)
     if route.needs_confirmation:
         submit_label = Text("page-next")
     else:
@@ -114,7 +114,7 @@ def load_form_view(
 
 def _list_earlier_answers(request: Request, form: Form, draft: Draft) -> dict[str, Text]:
     answer_lines = {}
-    for question in engine.applicable_questions(form, draft.answers):
+    for question in engine.applicable_questions(form, draft.state):
         if fields.is_asked_apart(form, question):
             data = request.app.renderer.codec.encode(EditAnswer(draft.version, question.key))
             answer_lines[data] = views.answer_line(question, draft.answers.get(question.key, ""))
@@ -123,10 +123,10 @@ def _list_earlier_answers(request: Request, form: Form, draft: Draft) -> dict[st
 
 def _list_fixed_answers(form: Form, draft: Draft) -> list[Text]:
     answer_lines = []
-    for key in list_hidden_keys(draft.answers):
-        question = form.questions_by_key.get(key)
-        if question and question.widget is Widget.TEXTAREA and draft.answers.get(key):
-            answer_lines.append(views.answer_line(question, draft.answers[key]))
+    for question in form.questions:
+        answer = draft.answers.get(question.key)
+        if answer and question.key in draft.control.hidden and question.widget is Widget.TEXTAREA:
+            answer_lines.append(views.answer_line(question, answer))
     return answer_lines
 
 
@@ -149,7 +149,7 @@ def _describe_defaults(
     defaults = []
     labels = []
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
-    for question in engine.applicable_questions(form, draft.answers):
+    for question in engine.applicable_questions(form, draft.state):
         if question.key not in keys:
             continue
         label = text_keys.label_of(question)
@@ -178,8 +178,8 @@ def _load_field(
     request: Request, form: Form, draft: Draft, question: Question, entered: Mapping[str, str]
 ) -> Field:
     label_key = request.app.renderer.translator.choose_key(
-        text_keys.field_key(form, question, draft.answers),
-        text_keys.prompt_key(form, question, draft.answers),
+        text_keys.field_key(form, question, draft.state),
+        text_keys.prompt_key(form, question, draft.state),
     )
     value = fields.field_text(question, draft, request.app.zone) or question.choices.preselected
     labels = pickers.list_draft_options(request, question, draft)
@@ -216,16 +216,16 @@ def _find_condition(
     request: Request, form: Form, draft: Draft, question: Question
 ) -> Mapping[str, list[str]]:
     """Return the choices, and the options of pickers, under which a question applies."""
-    condition = dict(fields.find_condition(form, question, draft.answers))
+    condition = dict(fields.find_condition(form, question, draft.state))
     if question.when is always_ask:
         return condition
-    answers = {**draft.answers, **{key: choices[0] for key, choices in condition.items()}}
-    for other in engine.applicable_questions(form, answers):
+    state = draft.state.updated({key: choices[0] for key, choices in condition.items()})
+    for other in engine.applicable_questions(form, state):
         if other.is_picker and other.widget is Widget.RADIO and not other.choices:
             values = [None, *map(str, pickers.list_draft_options(request, other, draft))]
             enabling = []
             for value in values:
-                if question.when(merge(answers, {other.key: value})):
+                if question.when(state.updated({other.key: value})):
                     enabling.append(value or "")
             if 0 < len(enabling) < len(values):
                 condition[other.key] = enabling
@@ -240,9 +240,9 @@ def _list_choices(
     labels = {}
     conditions = {}
     for choice in question.choices:
-        if condition := fields.find_choice_condition(form, question, choice, draft.answers):
+        if condition := fields.find_choice_condition(form, question, choice, draft.state):
             conditions[choice] = condition
-        if condition or question.choices.offers(choice, draft.answers):
+        if condition or question.choices.offers(choice, draft.state):
             labels[choice] = text_keys.choice_label(resolved, choice)
     for key, choice in form.find_unusable_choices(request, draft):
         if key == question.key and choice in labels:
@@ -258,7 +258,7 @@ def _find_allowing_answers(
     """Return {question key: answers} of the page's radio buttons that make a choice usable."""
     form = request.app.forms[draft.form].form
     allowing: dict[str, list[str]] = {}
-    for other in fields.page_questions(form, draft.answers):
+    for other in fields.page_questions(form, draft.state):
         if other.widget is not Widget.RADIO or other.key == key:
             continue
         values = [*other.choices, *map(str, pickers.list_options(request, other, draft.subject))]

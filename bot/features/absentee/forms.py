@@ -22,7 +22,7 @@ from bot.features.bodies.force_question import ask_force
 from bot.features.bodies.forms import ask_body, list_body_names
 from bot.framework.forms import questions
 from bot.framework.forms.callbacks import ChooseAnswer
-from bot.framework.forms.draft import HIDDEN_KEY, PRESET_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Control, Draft, FormState
 from bot.framework.forms.form import Form, UnusableChoices
 from bot.framework.forms.question_types import Choices, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import NOW
@@ -151,7 +151,7 @@ def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
     """Rule out what the body or the sent notice forbids. The subject, if any, is the vote."""
     store = context.store
     body_id = ASSEMBLY_ID
-    base = _read_base(draft.answers)
+    base = _read_base(draft.control.preset)
     if draft.subject:
         body_id = store.meetings.get(draft.subject).body_id
         base = store.ballots.list_for_meeting(draft.subject)[0]
@@ -162,7 +162,7 @@ def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
     body = store.bodies.find(body_id)
     if body is None:  # it was deleted, and its picker will ask again
         return {}
-    too_weak = ballot_forms.list_too_weak_choices(body.terms, draft.answers, base)
+    too_weak = ballot_forms.list_too_weak_choices(body.terms, draft.state, base)
     return {**too_weak, **_find_unusable_deadlines(context, draft)}
 
 
@@ -261,7 +261,7 @@ QUESTION_FORM = Form(
 )
 
 
-def prefill(ballot: Ballot) -> dict[str, str]:
+def prefill(ballot: Ballot) -> FormState:
     """Return the answers to PROPOSAL_FORM for an unsaved ballot.
 
     What its subject or previous round has fixed is not asked, and is carried in the preset.
@@ -272,13 +272,8 @@ def prefill(ballot: Ballot) -> dict[str, str]:
         hidden += [BODY, ITEM]
     known = {ballot_forms.QUESTION: ballot.question, **ballot_forms.to_answers(ballot)}
     answers = {key: value for key, value in known.items() if value}
-    return {
-        ballot_forms.KIND: str(ballot.kind),
-        ballot_forms.ELECTS: ballot_forms.ORGANISATIONS,
-        **answers,
-        HIDDEN_KEY: " ".join(hidden),
-        PRESET_KEY: _write_preset(ballot),
-    }
+    kind = {ballot_forms.KIND: str(ballot.kind), ballot_forms.ELECTS: ballot_forms.ORGANISATIONS}
+    return FormState(kind | answers, Control(preset=_write_preset(ballot))).hiding(*hidden)
 
 
 def _write_preset(ballot: Ballot) -> str:
@@ -297,11 +292,11 @@ def _write_preset(ballot: Ballot) -> str:
     return json.dumps(preset)
 
 
-def _read_base(answers: Answers) -> Ballot:
+def _read_base(stored_preset: str) -> Ballot:
     """Return the ballot that a form was prefilled with, or else a blank one."""
-    if PRESET_KEY not in answers:
+    if not stored_preset:
         return Ballot(question="")
-    preset = json.loads(answers[PRESET_KEY])
+    preset = json.loads(stored_preset)
     return Ballot(
         question=preset["question"],
         kind=BallotKind(preset["kind"]),
@@ -319,9 +314,9 @@ def read_body_id(answers: Answers, default: int) -> int:
     return int(answers.get(BODY) or default)
 
 
-def read_ballots(context: Context, answers: Answers) -> list[Ballot]:
+def read_ballots(context: Context, answers: Answers, preset: str = "") -> list[Ballot]:
     """Return the unsaved ballots of a submitted form: several, for a numbered list of motions."""
-    ballot = ballot_forms.from_answers(context, answers, _read_base(answers))
+    ballot = ballot_forms.from_answers(context, answers, _read_base(preset))
     if not is_plain_motion(ballot) or answers.get(SPLIT) == WHOLE:
         return [ballot]
     first, *others = rules.split_questions(ballot.question)[0]

@@ -30,7 +30,7 @@ from bot.features.polls.forms import KIND as POLL_KIND
 from bot.features.polls.forms import POLL_FORM
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature, merge_features
-from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.reading import list_texts
 from bot.framework.forms.services import (
     open_form_to_read,
@@ -204,9 +204,9 @@ def offer_to_ask(request: Request, inbox_item_id: int) -> Screen:
     checks={ballot_forms.KIND: _hand_over_to_poll},
     sending_jobs=[services.OPEN_JOB],
 )
-def submit_vote(request: Request, answers: Answers) -> Screen:
-    answers = add_new_body(request, answers)
-    return created(request, ABSENTEE_VOTE, services.add(request, answers))
+def submit_vote(request: Request, draft: Draft) -> Screen:
+    answers = add_new_body(request, draft.answers)
+    return created(request, ABSENTEE_VOTE, services.add(request, answers, draft.control.preset))
 
 
 @routes.form(
@@ -218,21 +218,22 @@ def submit_vote(request: Request, answers: Answers) -> Screen:
     submit_label=review.label_submit_button,
     sending_jobs=[services.OPEN_JOB],
 )
-def submit_proposal(request: Request, answers: Answers) -> Screen:
+def submit_proposal(request: Request, draft: Draft) -> Screen:
     """Send a prefilled ballot, or prepare it under an item of a coming meeting."""
+    answers = draft.answers
     if not answers.get(forms.ITEM):
-        return submit_vote(request, answers)
+        return submit_vote(request, draft)
     item = request.store.agenda.get(int(answers[forms.ITEM]))
     answers = add_new_body(request, answers)
     last_card = screen()
-    for ballot in forms.read_ballots(request, answers):
+    for ballot in forms.read_ballots(request, answers, draft.control.preset):
         services.check_may_propose(request, ballot)
         placed = replace(ballot, meeting_id=item.meeting_id, agenda_item_id=item.id)
         last_card = created(request, record.BALLOT, request.store.ballots.add(placed).id)
     return last_card
 
 
-def _initial_question(request: Request, absentee_vote: AbsenteeVote) -> Answers:
+def _initial_question(request: Request, absentee_vote: AbsenteeVote) -> FormState:
     services.check_is_unsent(request, absentee_vote)
     return ballot_forms.initial_answers(request)
 

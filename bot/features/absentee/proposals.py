@@ -39,9 +39,9 @@ def propose(
     services.check_may_propose(request, ballot)
     if ballot.is_on_paper:
         ballot = replace(ballot, procedure=Procedure.SECRET)
-    prefilled = forms.prefill(ballot) | dict(answers or {})
+    prefilled = forms.prefill(ballot).updated(answers or {})
     if body_id is not None:
-        prefilled[forms.BODY] = str(body_id)
+        prefilled = prefilled.updated({forms.BODY: str(body_id)})
     step = ""
     if asks_wording and ballot_forms.QUESTION not in ballot_forms.list_fixed_keys(ballot):
         step = ballot_forms.QUESTION

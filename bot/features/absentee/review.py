@@ -14,7 +14,7 @@ from bot.features.ballots import review as ballot_review
 from bot.features.bodies.force_question import FORCE
 from bot.features.people.reachability import describe_audience, warn_of_missed
 from bot.framework import sending_time
-from bot.framework.forms.draft import Answers
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.engine import answers_to_submit
 from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import Review
@@ -33,10 +33,10 @@ _QUOTED_KEYS = (
 )
 
 
-def review_vote(request: Request, answers: Answers) -> Review:
+def review_vote(request: Request, draft: Draft) -> Review:
     """Return the review of a new vote, or of a proposal, which may go to a meeting instead."""
-    answers = answers_to_submit(forms.PROPOSAL_FORM, answers)
-    vote = services.draft_vote(request, answers)
+    answers = answers_to_submit(forms.PROPOSAL_FORM, draft.state)
+    vote = services.draft_vote(request, answers, draft.control.preset)
     if answers.get(forms.ITEM):
         item = request.store.agenda.get(int(answers[forms.ITEM]))
         review = ballot_review.review_for_item(request, item, vote.ballots[0], answers)
@@ -52,9 +52,9 @@ def review_vote(request: Request, answers: Answers) -> Review:
     return review
 
 
-def review_question(request: Request, absentee_vote: AbsenteeVote, answers: Answers) -> Review:
+def review_question(request: Request, absentee_vote: AbsenteeVote, draft: Draft) -> Review:
     """Return the review of a question that is added to an unsent vote."""
-    answers = answers_to_submit(forms.QUESTION_FORM, answers)
+    answers = answers_to_submit(forms.QUESTION_FORM, draft.state)
     ballot = forms.read_ballots(request, answers)[0]
     question = Text("absentee-review-addition")
     review = _build_review(request, absentee_vote, ballot, answers, question)
@@ -108,11 +108,12 @@ def _list_cards(context: Context, vote: AbsenteeVote, ballots: Sequence[Ballot])
     return [card.marked(Marker.BALLOT) for card in cards]
 
 
-def label_submit_button(request: Request, answers: Answers) -> Text:
+def label_submit_button(request: Request, state: FormState) -> Text:
     """Name the act, so that even somebody who reads only the button sees what will go."""
-    if answers.get(forms.ITEM):
+    if state.get(forms.ITEM):
         return Text("form-send-ballot")
-    vote = services.draft_vote(request, answers_to_submit(forms.PROPOSAL_FORM, answers))
+    answers = answers_to_submit(forms.PROPOSAL_FORM, state)
+    vote = services.draft_vote(request, answers, state.control.preset)
     label = Text("absentee-start-choice")
     if vote.ballots[0].is_for_or_against:
         label = Text("absentee-start-motion")

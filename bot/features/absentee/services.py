@@ -123,9 +123,9 @@ def apply_answers(context: Context, vote: AbsenteeVote, answers: Answers) -> Abs
     return replace(vote, covering_text=covering_text, files=answers.get(forms.FILES, vote.files))
 
 
-def draft_vote(context: Context, answers: Answers) -> AbsenteeVote:
+def draft_vote(context: Context, answers: Answers, preset: str) -> AbsenteeVote:
     """Return the unsaved vote that a form describes, with its ballots."""
-    questions = tuple(forms.read_ballots(context, answers))
+    questions = tuple(forms.read_ballots(context, answers, preset))
     blank = AbsenteeVote(
         ref="",
         title=absentee.make_title(context, questions),
@@ -156,9 +156,9 @@ def _check_length(context: Context, vote: AbsenteeVote) -> None:
         raise QuestionNeededError(refusal, {forms.DEADLINE: None})
 
 
-def add(request: Request, answers: Answers) -> int:
+def add(request: Request, answers: Answers, preset: str = "") -> int:
     """Save a new vote, open it if its time has come, and return its id. The caller sends it."""
-    draft = draft_vote(request, answers)
+    draft = draft_vote(request, answers, preset)
     _check_length(request, draft)
     force.save_answer(request, draft.body_id, answers)
     vote = request.store.meetings.add(

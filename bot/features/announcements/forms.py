@@ -10,7 +10,7 @@ from bot.features.announcements import rules
 from bot.features.announcements.models import SEND_AT_KEY, Announcement
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import questions
-from bot.framework.forms.draft import ADDED_KEY, Answers
+from bot.framework.forms.draft import Answers, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Choices, Tell
 from bot.framework.forms.questions import (
@@ -129,11 +129,11 @@ def separate_subject(draft_number: int, recipient: int = 0) -> int:
     return pack_ids(draft_number, recipient)
 
 
-def split_added_text(answers: Answers) -> tuple[str, str]:
+def split_added_text(state: FormState) -> tuple[str, str]:
     """Return the text as it was, and what a further message has added to it; "" if nothing."""
-    added = answers.get(ADDED_KEY, "")
-    earlier = answers[TEXT].removesuffix(f"\n\n{added}")
-    if earlier == answers[TEXT]:
+    added = state.control.added
+    earlier = state[TEXT].removesuffix(f"\n\n{added}")
+    if earlier == state[TEXT]:
         return earlier, ""
     return earlier, added
 

@@ -23,7 +23,7 @@ from bot.framework import dates
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Overview, Task
 from bot.framework.forms.callbacks import StepCallback
-from bot.framework.forms.draft import ADDED_KEY, HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.engine import jump_to_question
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.questions import NOW, to_picked
@@ -314,7 +314,7 @@ def _get_draft(request: Request, callback: StepCallback) -> Draft:
 def keep_new_text(request: Request, callback: callbacks.KeepNewText) -> Screen:
     draft = _get_draft(request, callback)
     at_text = jump_to_question(forms.ANNOUNCEMENT_FORM, draft, forms.TEXT)
-    return handle_answer(request, at_text, draft.answers.get(ADDED_KEY, ""))
+    return handle_answer(request, at_text, draft.control.added)
 
 
 @routes.part(SendToOrganisers)
@@ -392,7 +392,7 @@ def open_form_for(request: Request, organisations: Sequence[Organisation]) -> Sc
     saved = request.store.drafts.find(request.actor.id, form.name, subject)
     if saved and forms.TEXT in saved.answers:
         return open_form_with_defaults(request, form, subject)
-    answers = {forms.ORGANISATIONS: picked, HIDDEN_KEY: forms.GROUPS}
+    answers = FormState({forms.ORGANISATIONS: picked}).hiding(forms.GROUPS)
     return open_form_with_defaults(request, form, subject, answers)
 
 

@@ -12,7 +12,7 @@ from bot.features.people.reachability import describe_audience, warn_of_unreache
 from bot.framework import sending_time
 from bot.framework.email_links import subject_of
 from bot.framework.forms.callbacks import LeaveForm, SubmitForm, SubmitSilently
-from bot.framework.forms.draft import Answers
+from bot.framework.forms.draft import Draft, FormState
 from bot.framework.forms.pickers import in_words
 from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.rehearsal import Rehearsal
@@ -56,11 +56,11 @@ _QUOTED_KEYS = (
 )
 
 
-def describe_sending(request: Request, answers: Answers) -> Review:
+def describe_sending(request: Request, draft: Draft) -> Review:
     """Quote the notice, say who gets it and when, and name those that it will not reach."""
-    announcement = forms.from_answers(answers, request.now)
+    announcement = forms.from_answers(draft.answers, request.now)
     recipient_ids = services.list_recipient_ids(request, announcement)
-    audience = in_words(request, forms.AUDIENCE_QUESTION, answers[forms.AUDIENCE])
+    audience = in_words(request, forms.AUDIENCE_QUESTION, draft.answers[forms.AUDIENCE])
     name = Text.of("announcement-to", name=audience)
     review = Review(
         Text("announcement-send-question"),
@@ -70,7 +70,7 @@ def describe_sending(request: Request, answers: Answers) -> Review:
         quoted_keys=_QUOTED_KEYS,
         warnings=warn_of_unreached(request, recipient_ids),
     )
-    earlier, added = forms.split_added_text(answers)
+    earlier, added = forms.split_added_text(draft.state)
     if added and request.is_in_chat:
         review = _show_both_texts(review, earlier, added)
     return review
@@ -99,11 +99,11 @@ def _show_both_texts(review: Review, earlier: str, added: str) -> Review:
     )
 
 
-def label_submit_button(request: Request, answers: Answers) -> Text:
-    _earlier, added = forms.split_added_text(answers)
+def label_submit_button(request: Request, state: FormState) -> Text:
+    _earlier, added = forms.split_added_text(state)
     in_chat = Text("announcement-send-together") if added else Text("send-now")
     at_once = by_channel(chat=in_chat, elsewhere=Text("form-send-announcement"))
-    send_at = forms.from_answers(answers, request.now).send_at
+    send_at = forms.from_answers(state, request.now).send_at
     return sending_time.label_button(request, send_at, at_once)
 
 

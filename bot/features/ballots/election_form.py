@@ -10,7 +10,7 @@ from bot.features.assembly.views import body_as_object
 from bot.features.bodies import winners
 from bot.features.bodies.forms import MAX_NAME_CHARS, list_body_names
 from bot.framework.forms import questions
-from bot.framework.forms.draft import Answers
+from bot.framework.forms.draft import Answers, FormState
 from bot.framework.forms.question_types import Exclusion, ParseContext, Question, Suggestions
 from bot.framework.forms.questions import NO, YES, Condition, in_user_language, to_picked, yes_or_no
 from bot.framework.permissions import Permission
@@ -45,15 +45,15 @@ def build_questions(is_election: Condition) -> tuple[Question, Question, Questio
     The chat asks for the body first. A page shows all that may apply until the body is chosen.
     """
 
-    def asks_body(answers: Answers) -> bool:
+    def asks_body(answers: FormState) -> bool:
         return is_election(answers) and answers.get(_HAS_BODIES) == YES
 
-    def asks_name(answers: Answers) -> bool:
+    def asks_name(answers: FormState) -> bool:
         if not is_election(answers) or answers.get(_MAY_ADD_BODY) != YES:
             return False
         return not asks_body(answers) or answers.get(ELECTED_BODY, NEW_BODY) == NEW_BODY
 
-    def asks_effect(answers: Answers) -> bool:
+    def asks_effect(answers: FormState) -> bool:
         filled_ids = answers.get(_FILLED_BODY_IDS, "").split()
         if not is_election(answers) or not filled_ids:
             return False

@@ -33,7 +33,13 @@ from bot.features.ballots.election_form import CANDIDATES
 from bot.features.ballots.legal_form import OFFERED, OWN_LEGAL_FORMS
 from bot.features.ballots.milestones import list_milestone_titles, list_open_milestones
 from bot.framework.forms import questions
-from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft, also_offered_key, merge
+from bot.framework.forms.draft import (
+    Answers,
+    Draft,
+    FormState,
+    also_offered_key,
+    merge,
+)
 from bot.framework.forms.form import UnusableChoices
 from bot.framework.forms.question_types import Choices, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import (
@@ -266,33 +272,33 @@ def _seats_question(key: str, choices: tuple[str, ...], when: Condition) -> Ques
 def _limit_choice(question: Question, choice: str, is_possible: Condition) -> Question:
     """Return the question with one choice that depends on the other answers."""
 
-    def offers(value: str, answers: Answers) -> bool:
+    def offers(value: str, answers: FormState) -> bool:
         return value != choice or is_possible(answers)
 
     def parse(text: str, context: ParseContext) -> str:
-        if not offers(text, context.answers):
+        if not offers(text, context.state):
             raise Refusal(_IMPOSSIBLE_CHOICE_TEXT_KEYS[choice])
         return question.parse(text, context)
 
-    def is_on_offer(value: str, answers: Answers) -> bool:
+    def is_on_offer(value: str, answers: FormState) -> bool:
         return offers(value, answers) and question.choices.offers(value, answers)
 
     return replace(question, choices=replace(question.choices, offers=is_on_offer), parse=parse)
 
 
-def _is_kind(*kinds: str) -> Condition:
+def _is_kind(*kinds: str) -> Callable[[Answers], bool]:
     return lambda answers: answers.get(KIND) in kinds
 
 
 def _is_shown(key: str) -> Condition:
-    return lambda answers: key not in answers.get(HIDDEN_KEY, "").split()
+    return lambda state: not state.is_hidden(key)
 
 
 def _leaves_out(answers: Answers) -> bool:
     return answers.get(LEAVES_OUT) == YES
 
 
-def _takes_options(answers: Answers) -> bool:
+def _takes_options(answers: FormState) -> bool:
     """Return whether the form asks for options.
 
     It also does when the kind is hidden, as in an opened ballot, whose options can be retitled.
@@ -300,7 +306,7 @@ def _takes_options(answers: Answers) -> bool:
     return has_options(answers) or not _is_shown(KIND)(answers)
 
 
-def _takes_resolution(answers: Answers) -> bool:
+def _takes_resolution(answers: FormState) -> bool:
     has_winners = _takes_options(answers) and answers.get(SEATS) != NO_SEATS
     return has_winners or _is_legal_form(answers)
 
@@ -329,7 +335,7 @@ def _takes_text(answers: Answers) -> bool:
     return QUESTION in answers or not is_ready_made
 
 
-def _splits_text(answers: Answers) -> bool:
+def _splits_text(answers: FormState) -> bool:
     """Return whether a chat takes the question and its options in one message."""
     return is_new(answers) and _is_shown(OPTIONS)(answers) and has_options(answers)
 
@@ -340,7 +346,7 @@ is_new = _is_shown(OFFERED)
 """Whether the answers are those of a new ballot. An edit hides the legal forms on offer."""
 
 
-def _choose_text_prompt(answers: Answers, of_motion: str) -> str:
+def _choose_text_prompt(answers: FormState, of_motion: str) -> str:
     if not is_new(answers):
         return QUESTION
     if answers.get(KIND) == BallotKind.MOTION:
@@ -348,7 +354,7 @@ def _choose_text_prompt(answers: Answers, of_motion: str) -> str:
     return "ballot_post" if _elects_people(answers) else "ballot_choice"
 
 
-def _ask_with_options(answers: Answers) -> Text | None:
+def _ask_with_options(answers: FormState) -> Text | None:
     if not _splits_text(answers) or OPTIONS in answers:
         return None
     if _elects_people(answers):
@@ -405,14 +411,14 @@ def build_kind_question(polls: tuple[str, ...] = (), prompt: str = KIND) -> Ques
     kinds = (BallotKind.MOTION, BallotKind.CHOICE, BallotKind.RANKING, LEGAL_FORM, ELECTION)
     question = questions.choice_question(KIND, (*polls, *map(str, kinds)))
 
-    def offers(kind: str, answers: Answers) -> bool:
+    def offers(kind: str, answers: FormState) -> bool:
         if is_new(answers):
             return True
         may_elect = kind != ELECTION or election_form.is_possible(answers)
         return may_elect and kind not in {*polls, LEGAL_FORM}
 
     def take_kind(text: str, context: ParseContext) -> Mapping[str, str | None]:
-        answers = context.answers
+        answers = context.state
         kind = question.parse(text, context)
         if not offers(kind, answers):
             raise Refusal(_IMPOSSIBLE_CHOICE_TEXT_KEYS.get(kind, "form-choose-button"))
@@ -523,7 +529,7 @@ RULE_QUESTIONS = (
 
 
 def list_too_weak_choices(
-    body_terms: VotingTerms, answers: Answers, base: Ballot
+    body_terms: VotingTerms, answers: FormState, base: Ballot
 ) -> UnusableChoices:
     """Return the ranking and "Most votes", if the body that votes needs more than they give.
 
@@ -554,12 +560,12 @@ def find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
         ballot = context.store.ballots.get(draft.subject)
     else:
         ballot = Ballot(meeting_id=context.store.agenda.get(draft.subject).meeting_id, question="")
-    return list_too_weak_choices(get_body_terms(context, ballot), draft.answers, ballot)
+    return list_too_weak_choices(get_body_terms(context, ballot), draft.state, ballot)
 
 
-def initial_answers(_context: Context) -> dict[str, str]:
+def initial_answers(_context: Context) -> FormState:
     """Hide what a new ballot cannot have."""
-    return {HIDDEN_KEY: CORRECTION}
+    return FormState().hiding(CORRECTION)
 
 
 def offer_former_members(context: Context, meeting: Meeting) -> dict[str, str]:

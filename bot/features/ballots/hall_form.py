@@ -11,7 +11,7 @@ from bot.features.bodies.force import is_asked_in_hall
 from bot.features.bodies.force_question import HALL_BODY, ask_force_in_hall
 from bot.features.decisions.wording import starts_with_verb
 from bot.framework.forms import questions
-from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Suggestions
 from bot.framework.request import Request
@@ -20,15 +20,14 @@ from bot.framework.screen import Text, Value, lines
 ITEM_TITLE = "title"
 
 
-def initial_answers(request: Request, meeting: Meeting, item: AgendaItem) -> Answers:
+def initial_answers(request: Request, meeting: Meeting, item: AgendaItem) -> FormState:
     answers = {
-        **forms.initial_answers(request),
         **forms.offer_former_members(request, meeting),
         ITEM_TITLE: item.title,
     }
     if is_asked_in_hall(request, meeting):
         answers[HALL_BODY] = str(meeting.body_id)
-    return answers
+    return forms.initial_answers(request).updated(answers)
 
 
 def suggest_title(answers: Answers) -> Suggestions:

@@ -31,7 +31,7 @@ _LEAD = rf"(?m:^(?!{words.DECIDING})[^:\n]*(?:{words.PUT_TO_VOTE})[^:\n]*:(?=\s)
 def read_ballot(_request: Request, text: str, context: ParseContext) -> Reading:
     """Read a motion, or a question with its options. The kind is never read (product rule 10)."""
     answers = context.answers
-    if not forms.is_new(answers):
+    if not forms.is_new(context.state):
         return Reading(is_plain=True)
     if answers.get(forms.KIND) == BallotKind.MOTION:
         return _read_motions(text, context.now)

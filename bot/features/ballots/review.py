@@ -33,7 +33,7 @@ from bot.features.decisions.wording import voted_resolution
 from bot.features.people.reachability import list_unable_to_vote
 from bot.framework import dates
 from bot.framework.forms.callbacks import ChangeAnswer
-from bot.framework.forms.draft import Answers, Draft, list_hidden_keys
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.rehearsal import Rehearsal
 from bot.framework.forms.reviews import FIRST_EDIT_ROW, Review
 from bot.framework.request import Context, Request
@@ -87,7 +87,7 @@ def echo(context: Context, draft: Draft, voting_body: Value = None) -> Value:
     Words that cannot be changed, such as those on a document's version, stand in for the kind.
     """
     answers = draft.answers
-    if draft.step == forms.KIND or forms.QUESTION in list_hidden_keys(answers):
+    if draft.step == forms.KIND or forms.QUESTION in draft.control.hidden:
         return shorten(answers.get(forms.QUESTION, ""))
     kind = forms.KIND_NAMES.get(answers.get(forms.KIND, ""))
     if forms.elects_organisations(answers):

@@ -12,7 +12,7 @@ from bot.framework.cluster_settings import ClusterSettings
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import CommandPlace, Feature
 from bot.framework.forms import pickers, questions
-from bot.framework.forms.draft import HIDDEN_KEY, PRESET_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Control, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Widget
 from bot.framework.forms.questions import YES, yes_or_no
@@ -142,22 +142,24 @@ def receive_first_organiser(request: Request) -> Screen | None:
     return open_form_with_defaults(request, FORM).prepend(Text("cluster-describe-first"))
 
 
-def initial_answers(request: Request) -> Answers:
+def initial_answers(request: Request) -> FormState:
     """Return the present settings as answers, without those that the user must be asked.
 
     The preset keeps a copy of the settings, so that saving can tell what the user has changed.
     """
     settings = request.store.cluster_settings.get()
     answers = {key: value for key, value in _to_answers(settings).items() if value}
+    control = Control(preset=json.dumps(answers))
     if settings.is_described:
-        return {**answers, PRESET_KEY: json.dumps(answers)}
-    return {**_propose_first_answers(request, answers), PRESET_KEY: json.dumps(answers)}
+        return FormState(answers, control)
+    control = control.hiding(LOGO, IDENTIFIERS, FRONT_TEXT, FIGURES)
+    return FormState(_propose_first_answers(request, answers), control)
 
 
 def _propose_first_answers(request: Request, present: Answers) -> Answers:
     """Keep what the operator has set, and take the rest from the first organiser."""
     given = request.app.cluster.given_settings
-    answers = {**present, HIDDEN_KEY: f"{LOGO} {IDENTIFIERS} {FRONT_TEXT} {FIGURES}"}
+    answers = dict(present)
     if present[NAME] == DEFAULT_CLUSTER_NAME:
         del answers[NAME]
     if "time_zone" not in given:
@@ -182,14 +184,14 @@ def check_logo(request: Request, _draft: Draft, reference: str) -> None:
     initial=initial_answers,
     checks={LOGO: check_logo},
 )
-def save_cluster_settings(request: Request, answers: Answers) -> Screen:
+def save_cluster_settings(request: Request, draft: Draft) -> Screen:
     """Save the changed answers. A new zone comes last, because it may have to be confirmed."""
     old = request.store.cluster_settings.get()
-    country = _choose_country(request, answers)
-    answers = {**_to_answers(old), **answers, COUNTRY: str(places.option_id(country))}
+    country = _choose_country(request, draft.answers)
+    answers = {**_to_answers(old), **draft.answers, COUNTRY: str(places.option_id(country))}
     if not old.is_described:
         answers[IDENTIFIERS] = yes_or_no(country == INN_COUNTRY)
-    changed = _find_changed_answers(old, answers)
+    changed = _find_changed_answers(old, answers, json.loads(draft.control.preset))
     zone_id = changed.pop(ZONE, None)
     if changed:
         _save(request, old, changed)
@@ -207,12 +209,13 @@ def save_cluster_settings(request: Request, answers: Answers) -> Screen:
     return show_cluster_settings(request).prepend(Text("record-saved"))
 
 
-def _find_changed_answers(settings: ClusterSettings, answers: Answers) -> dict[str, str]:
+def _find_changed_answers(
+    settings: ClusterSettings, answers: Answers, initial: Answers
+) -> dict[str, str]:
     """Return the answers that differ both from the settings and from what the form opened with.
 
     An answer that the user left alone thus never undoes what another organiser saved meanwhile.
     """
-    initial = json.loads(answers[PRESET_KEY])
     changed = {}
     for key, current in _to_answers(settings).items():
         if answers[key] != current and answers[key] != initial.get(key, ""):

@@ -14,7 +14,7 @@ from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.framework import dates
 from bot.framework.feature import Feature, FreeMessage, MenuSection, Task
-from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import fit_to_form, open_form_to_read, show_open_form, show_step
 from bot.framework.invitation_links import mask_invitations
@@ -294,7 +294,7 @@ def open_writing(request: Request, topic: Topic, topic_number: int) -> Answers:
     """Check the topic, and hide the question about files from a stranger."""
     _find_topic(request, topic, topic_number)
     if services.is_stranger(request):
-        return {HIDDEN_KEY: forms.FILES}
+        return FormState().hiding(forms.FILES)
     return {}
 
 

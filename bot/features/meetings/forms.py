@@ -26,7 +26,7 @@ from bot.features.meetings.reading.places import is_same_place
 from bot.features.meetings.rules import GuestLine
 from bot.framework.dates import clock_time, local_day, weekday_and_time
 from bot.framework.forms import questions
-from bot.framework.forms.draft import ASKED_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import (
     Choices,
@@ -123,7 +123,7 @@ def apply_start(text: str, context: ParseContext) -> dict[str, str | None]:
     old_start = _read_stored(context.answers.get(START, ""), context)
     old_end = _read_stored(context.answers.get(END, ""), context)
     answers: dict[str, str | None] = {START: _to_stored(start)}
-    if end is None and END in context.answers.get(ASKED_KEY, "").split():
+    if end is None and END in context.control.asked:
         answers[END] = None
     elif end is None and old_start and old_end:
         end = rules.move_end(old_start, old_end, start)

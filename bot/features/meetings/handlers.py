@@ -40,7 +40,7 @@ from bot.features.polls.models import Poll
 from bot.features.polls.tally import find_meeting_id
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection, Task, merge_features
-from bot.framework.forms.draft import PRESET_KEY, Answers, Draft, merge
+from bot.framework.forms.draft import Answers, Control, Draft, FormState
 from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
@@ -227,20 +227,21 @@ _EDITS = (
 )
 
 
-def _find_source_poll(request: Request, answers: Answers) -> Poll | None:
+def _find_source_poll(request: Request, draft: Draft) -> Poll | None:
     """Return the poll from which the form was started, if it still invites that body."""
-    if PRESET_KEY not in answers:
+    if not draft.control.preset:
         return None
-    poll = request.store.polls.find(int(answers[PRESET_KEY]))
-    meeting = forms.from_answers(answers)
+    poll = request.store.polls.find(int(draft.control.preset))
+    meeting = forms.from_answers(draft.answers)
     is_called = meeting.ends_at > request.now
     if is_called and poll and poll.body_id == meeting.body_id:
         return poll
     return None
 
 
-def describe_calling(request: Request, answers: Answers) -> Review:
+def describe_calling(request: Request, draft: Draft) -> Review:
     """Quote the notice, and say who gets it, whom it will not reach, and whether it is late."""
+    answers = draft.answers
     meeting = forms.from_answers(answers)
     body = request.store.bodies.get(meeting.body_id)
     name = body_name(body)
@@ -266,7 +267,7 @@ def describe_calling(request: Request, answers: Answers) -> Review:
     voter_count = len(request.store.bodies.list_voter_ids(body.id))
     quorum = quorum_needed(body.terms.quorum, voter_count)
     warnings = _warn_of_short_notice(request, meeting) + warn_of_unreached(request, member_ids)
-    poll = _find_source_poll(request, answers)
+    poll = _find_source_poll(request, draft)
     if poll and find_meeting_id(request, poll):
         warnings.append(Text.of("poll-has-meeting", question=poll.question))
     elif poll and poll.is_open(request.now):
@@ -304,9 +305,9 @@ def _submit_label(request: Request, answers: Answers) -> Text:
     preview=describe_calling,
     submit_label=_submit_label,
 )
-def submit_meeting(request: Request, answers: Answers) -> Screen:
-    meeting_id = services.add(request, answers)
-    if poll := _find_source_poll(request, answers):
+def submit_meeting(request: Request, draft: Draft) -> Screen:
+    meeting_id = services.add(request, draft.answers)
+    if poll := _find_source_poll(request, draft):
         polls.note_meeting(request, poll, meeting_id)
     return created(request, MEETING, meeting_id)
 
@@ -339,8 +340,8 @@ def start_from_poll(request: Request, poll: Poll, start: Annotated[str, 32]) -> 
         news = Text.of("poll-has-meeting", question=poll.question)
         return show_meeting(request, MEETING.get(request, meeting_id)).prepend(news)
     services.check_may_meet(request, poll.body_id)
-    answers = {forms.BODY: str(poll.body_id), PRESET_KEY: str(poll.id)}
-    answers = merge(answers, forms.apply_start(start, ParseContext({}, request.local_now)))
+    answers = FormState({forms.BODY: str(poll.body_id)}, Control(preset=str(poll.id)))
+    answers = answers.updated(forms.apply_start(start, ParseContext({}, request.local_now)))
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 

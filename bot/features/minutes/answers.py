@@ -12,7 +12,7 @@ from bot.features.minutes.content import collect, collect_outline, name_person, 
 from bot.features.minutes.models import Content
 from bot.features.minutes.state import MinutesState, load_state
 from bot.framework.forms import engine
-from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft, merge
+from bot.framework.forms.draft import Answers, Draft, FormState, merge
 from bot.framework.forms.form import Form
 from bot.framework.forms.questions import yes_or_no
 from bot.framework.forms.services import save_and_show_step
@@ -58,7 +58,7 @@ def collect_draft(request: Request, meeting: Meeting) -> Content:
 # Issuing
 
 
-def open_issue(request: Request, minutes: Meeting) -> Answers:
+def open_issue(request: Request, minutes: Meeting) -> FormState:
     """Return the issue form's first answers; refuse if nothing can be issued.
 
     The chair, an early beginning and an unknown end are asked, unless somebody has answered for an
@@ -90,8 +90,7 @@ def open_issue(request: Request, minutes: Meeting) -> Answers:
         hidden += [forms.BEGAN, forms.ENDED]
     if not content.results:
         hidden.append(forms.COUNTERS)
-    answers[HIDDEN_KEY] = " ".join(hidden)
-    return _follow_officers(request, state, answers)
+    return FormState(_follow_officers(request, state, answers)).hiding(*hidden)
 
 
 def _follow_officers(request: Request, state: MinutesState, answers: Answers) -> Answers:

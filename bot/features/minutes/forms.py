@@ -15,7 +15,7 @@ from bot.features.assembly.models import Meeting
 from bot.features.minutes import chairs, signers
 from bot.features.minutes.content import collect_outline, minutes_date
 from bot.framework.forms import questions
-from bot.framework.forms.draft import Answers, Draft, list_hidden_keys
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import ParseContext, Picker, Question, Suggestions, Widget
 from bot.framework.request import Context, Request
@@ -119,8 +119,8 @@ def _list_chairs(context: Context, meeting_id: int) -> dict[int, str]:
     return {**labels, signers.NOBODY: blank}
 
 
-def _choose_chair_prompt(answers: Answers) -> str:
-    is_remote = BEGAN in list_hidden_keys(answers)
+def _choose_chair_prompt(state: FormState) -> str:
+    is_remote = state.is_hidden(BEGAN)
     return "minutes_remote_chair" if is_remote else CHAIR
 
 
@@ -213,7 +213,7 @@ def _parse_times(
         if stored.tzinfo:
             return stored.astimezone(UTC), None
     zone = cast("ZoneInfo", context.now.tzinfo)
-    day = context.typed_day or (on_day_of or context.now).astimezone(zone).date()
+    day = context.control.typed_day or (on_day_of or context.now).astimezone(zone).date()
     return parse_period(text, context.now, zone, default_day=day, is_past=True)
 
 

@@ -16,7 +16,7 @@ from bot.features.polls import rules
 from bot.features.polls.models import Poll
 from bot.features.polls.wording import option_labels
 from bot.framework.forms import questions
-from bot.framework.forms.draft import Answers, Draft, list_hidden_keys
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import (
     Choices,
@@ -76,16 +76,16 @@ _KIND_NAMES = {DATE: Text("poll-kind-dates"), OPINION: Text("poll-kind-opinions"
 _NOT_LATER_THAN = re.compile(rf"\b(?:{NOT_LATER_THAN})\b")
 
 
-def _is_edit(answers: Answers) -> bool:
+def _is_edit(answers: FormState) -> bool:
     """Return whether a poll is edited. That hides the kind, and the questions of the other kind."""
-    return KIND in list_hidden_keys(answers)
+    return answers.is_hidden(KIND)
 
 
-def _asks_for_dates(answers: Answers) -> bool:
+def _asks_for_dates(answers: FormState) -> bool:
     return answers.get(KIND) == DATE or _is_edit(answers)
 
 
-def _asks_for_options(answers: Answers) -> bool:
+def _asks_for_options(answers: FormState) -> bool:
     return answers.get(KIND) == OPINION or _is_edit(answers)
 
 

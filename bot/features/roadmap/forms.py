@@ -14,7 +14,7 @@ from bot.features.roadmap.models import ActionItem, Phase, Report
 from bot.features.roadmap.rows import MAX_ROWS, Row, read_rows, split_rows
 from bot.features.roadmap.rules import TemplateRole
 from bot.framework.forms import questions
-from bot.framework.forms.draft import PRESET_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Control, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import (
     Choices,
@@ -168,9 +168,9 @@ def _list_legal_form_ballots(context: Context) -> dict[int, str]:
     return options
 
 
-def _suggest_expected_result(answers: Answers) -> Suggestions:
+def _suggest_expected_result(state: FormState) -> Suggestions:
     """Offer the draft's preset, which is the expected result. Only a press makes it the answer."""
-    expected = answers.get(PRESET_KEY)
+    expected = state.control.preset
     if not expected:
         return Suggestions()
     hint = Text.of("action-was-expected", result=expected)
@@ -192,8 +192,8 @@ def _echo_result(_request: Request, draft: Draft) -> Value:
     return title
 
 
-def _warn_of_public_report(answers: Answers) -> Suggestions:
-    if answers.get(PRESET_KEY) == PUBLIC_REPORT:
+def _warn_of_public_report(state: FormState) -> Suggestions:
+    if state.control.preset == PUBLIC_REPORT:
         return Suggestions(hint=Text("report-is-public"))
     return Suggestions()
 
@@ -418,16 +418,11 @@ def to_unplanned(context: Context, answers: Answers) -> ActionItem:
     )
 
 
-def answers_for_everybody(text: str, result: str, code: str) -> Answers:
+def answers_for_everybody(text: str, result: str, code: str) -> FormState:
     """Return the answers of an action item for all participants, but for its date."""
     no_phase = str(_PHASES.index(None))
-    return {
-        TEXT: text,
-        RESULT: result,
-        ASSIGNEE: AssigneeKind.EVERYBODY.value,
-        PHASE: no_phase,
-        PRESET_KEY: code,
-    }
+    answers = {TEXT: text, RESULT: result, ASSIGNEE: AssigneeKind.EVERYBODY.value, PHASE: no_phase}
+    return FormState(answers, Control(preset=code))
 
 
 def _assignee_kind(item: ActionItem) -> AssigneeKind:
@@ -489,7 +484,7 @@ def from_answers(context: Context, answers: Answers, old: ActionItem | None = No
 
     text = answers[TEXT]
     due = date.fromisoformat(answers[DUE])
-    item = old or ActionItem(text=text, due=due, code=answers.get(PRESET_KEY))
+    item = old or ActionItem(text=text, due=due)
     return replace(
         item,
         text=text,

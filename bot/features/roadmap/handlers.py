@@ -37,7 +37,7 @@ from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import local_day, short_day
 from bot.framework.feature import CommandPlace, Feature, MenuSection, merge_features
-from bot.framework.forms.draft import HIDDEN_KEY, PRESET_KEY, Answers
+from bot.framework.forms.draft import Answers, Control, Draft, FormState
 from bot.framework.forms.fields import as_typed
 from bot.framework.forms.question_types import ParseContext
 from bot.framework.forms.questions import list_participants
@@ -340,7 +340,7 @@ def _list_from_template(request: Request) -> list[ActionItem]:
 def _initial_template_answers(request: Request) -> Answers:
     """Hide the questions about owners if the form will only move the dates."""
     if _list_from_template(request):
-        return {HIDDEN_KEY: " ".join(forms.TEMPLATE_OWNERS.values())}
+        return FormState().hiding(*forms.TEMPLATE_OWNERS.values())
     return {}
 
 
@@ -389,9 +389,11 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     is_reviewed_on_page=False,
     sending_jobs=[news.JOB],
 )
-def submit_item(request: Request, answers: Answers) -> Screen:
+def submit_item(request: Request, draft: Draft) -> Screen:
+    answers = draft.answers
     if not forms.is_list(answers):
-        return services.create(request, forms.from_answers(request, answers))
+        item = forms.from_answers(request, answers)
+        return services.create(request, replace(item, code=draft.control.preset or None))
     new_rows = pasted_plan.read_plan(request, answers[forms.TEXT]).new_rows
     services.create_all(request, [row.item for row in new_rows])
     return show_roadmap(request).prepend(Text.of("roadmap-rows-added", count=len(new_rows)))
@@ -477,12 +479,12 @@ def prepare_result(request: Request, action_item: ActionItem) -> Answers:
     services.check_is_open(action_item)
     reports = request.store.action_items.list_reports(action_item.id)
     days = [report.done_on.isoformat() for report in reports if report.done_on]
-    return {
-        PRESET_KEY: action_item.result or "",
+    answers = {
         forms.TEXT: action_item.text,
         forms.REPORTED_DAY: max(days, default=""),
         forms.DONE_ON: max(days, default=request.today.isoformat()),
     }
+    return FormState(answers, Control(preset=action_item.result or ""))
 
 
 @routes.form(
@@ -544,8 +546,10 @@ def tell_now(request: Request, action_item: ActionItem) -> Screen:
 def prepare_report(_request: Request, action_item: ActionItem) -> Answers:
     """Ask for the day only for a milestone: no paper prints that of an action item."""
     if not action_item.is_milestone:
-        return {HIDDEN_KEY: forms.DONE_ON}
-    return {PRESET_KEY: forms.PUBLIC_REPORT} if action_item.has_public_reports else {}
+        return FormState().hiding(forms.DONE_ON)
+    if action_item.has_public_reports:
+        return FormState(control=Control(preset=forms.PUBLIC_REPORT))
+    return {}
 
 
 @routes.form(
@@ -557,12 +561,13 @@ def prepare_report(_request: Request, action_item: ActionItem) -> Answers:
     acting=Acting(among=services.list_reporting_ids),
 )
 def submit_report(
-    request: Request, action_item: ActionItem, acting_for: ActingFor, answers: Answers
+    request: Request, action_item: ActionItem, acting_for: ActingFor, draft: Draft
 ) -> Screen:
+    answers = draft.answers
     files = tuple(answers[forms.REPORT_FILES].split())
     reply = Reply(answers[forms.REPORT_TEXT], files, request.now)
     # The item may have become a milestone since the form opened, so go by what the form said.
-    is_public = answers.get(PRESET_KEY) == forms.PUBLIC_REPORT
+    is_public = draft.control.preset == forms.PUBLIC_REPORT
     report = services.add_report(
         request, action_item, acting_for, reply, forms.read_done_on(answers), is_public=is_public
     )

@@ -11,7 +11,7 @@ from bot.features.roadmap import forms, lifecycle, news, pasted_plan, rules
 from bot.features.roadmap.models import ActionItem, ActionItemStage, Report, State
 from bot.framework.acting import ActingFor
 from bot.framework.dates import short_day
-from bot.framework.forms.draft import SILENT_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import commonest_notice
 from bot.framework.forms.reviews import Review
@@ -125,7 +125,7 @@ def keep_telling_choice(request: Request, old: ActionItem, changed: Answers, dra
     A reason replaces only an earlier one for the same audience, so both may wait to be told.
     """
     item = request.store.action_items.get(old.id)
-    is_for_all = SILENT_KEY not in draft.answers
+    is_for_all = not draft.control.is_silent
     reason_id = None
     if item.published_on and forms.DUE in changed and draft.answers.get(MOVE_REASON):
         reason_id = request.store.changes.list_for(Subject.of(item))[0].id

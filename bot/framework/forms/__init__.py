@@ -4,7 +4,7 @@ A feature describes a `Form` as data and declares its submit handler with `Route
 has answered so far is a `Draft`. Drafts are rows in the database, so they survive a restart. A
 person may have several, but only one is open in the chat and takes what they type there.
 
-* `form`, `question_types`, `draft`: `Form`, `Question` with its parts, and `Draft`.
+* `form`, `question_types`, `draft`: `Form`, `Question` with its parts, `Draft` with its `Control`.
 * `engine`: the pure functions that move a draft between steps.
 * `questions`: builders of common questions, such as `choice_question`, `pick` and `switch`.
 * `text_keys`: the keys of the messages that are named after a form or a question.

@@ -7,17 +7,11 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from bot.framework.forms.draft import (
-    ASKED_KEY,
-    CORRECTION_KEY,
-    HIDDEN_KEY,
-    PRESET_KEY,
-    SILENT_KEY,
-    TYPED_DAY_KEY,
-    WARNED_KEY,
     Answers,
+    Control,
     Draft,
+    FormState,
     known_day_key,
-    list_hidden_keys,
     merge,
 )
 from bot.framework.forms.form import Form
@@ -42,6 +36,11 @@ class QuestionNeededError(Exception):
         self.updates = updates
 
 
+def to_state(answers: Answers) -> FormState:
+    """Return a `FormState` as it is, and bare answers as one without any control."""
+    return answers if isinstance(answers, FormState) else FormState(answers)
+
+
 def new_draft(
     form: Form,
     *,
@@ -52,17 +51,19 @@ def new_draft(
     """Return an unsaved draft at its first unanswered question, or at the review if complete.
 
     `answers` count as the user's input. `initial` values come from existing data and do not count
-    as changes; they prefill the questions that `answers` leave open.
+    as changes; they prefill the questions that `answers` leave open. Either may be a `FormState`.
     """
-    prefilled = {**initial, **answers}
+    given, opening = to_state(answers), to_state(initial)
     draft = Draft(
         form=form.name,
         subject=subject_id,
         step=form.questions[0].key,
-        answers=dict(prefilled),
-        initial_answers=dict(initial),
+        answers={**opening, **given},
+        initial_answers=dict(opening),
+        control=opening.control.overlaid(given.control),
+        initial_control=opening.control,
     )
-    if not prefilled:
+    if draft.state == FormState():
         return draft
     return advance(form, draft)
 
@@ -76,14 +77,14 @@ def lacks_initial_answers(form: Form, draft: Draft) -> bool:
     for question in _list_untouched_questions(form, draft):
         if question.default is not None:
             return True
-        if form.is_edit and question.applies(draft.initial_answers):
+        if form.is_edit and question.applies(draft.initial_state):
             return True
-        if draft.step == REVIEW_STEP and question.applies(draft.answers):
+        if draft.step == REVIEW_STEP and question.applies(draft.state):
             return True
     return False
 
 
-def add_initial_answers(form: Form, draft: Draft, initial: Answers) -> Draft:
+def add_initial_answers(form: Form, draft: Draft, initial: FormState) -> Draft:
     """Return the draft as if the questions that it knows nothing of had been there from the start.
 
     Args:
@@ -94,23 +95,20 @@ def add_initial_answers(form: Form, draft: Draft, initial: Answers) -> Draft:
     for question in _list_untouched_questions(form, draft):
         if question.key in initial:
             additions[question.key] = initial[question.key]
-        if question.key in list_hidden_keys(initial):
+        if initial.is_hidden(question.key):
             newly_hidden.append(question.key)
-
-    def extend(answers: Answers) -> Answers:
-        extended = {**answers, **additions}
-        if newly_hidden:
-            extended[HIDDEN_KEY] = " ".join([*list_hidden_keys(answers), *newly_hidden])
-        return extended
-
     return replace(
-        draft, answers=extend(draft.answers), initial_answers=extend(draft.initial_answers)
+        draft,
+        answers={**draft.answers, **additions},
+        initial_answers={**draft.initial_answers, **additions},
+        control=draft.control.hiding(*newly_hidden),
+        initial_control=draft.initial_control.hiding(*newly_hidden),
     )
 
 
 def _list_untouched_questions(form: Form, draft: Draft) -> list[Question]:
     """Return the questions that the draft has neither answered, nor prefilled, nor hidden."""
-    known_keys = {*draft.answers, *draft.initial_answers, *list_hidden_keys(draft.answers)}
+    known_keys = {*draft.answers, *draft.initial_answers, *draft.control.hidden}
     return [question for question in form.questions if question.key not in known_keys]
 
 
@@ -125,9 +123,9 @@ def repair_step(form: Form, draft: Draft) -> Draft:
     return draft
 
 
-def applicable_questions(form: Form, answers: Mapping[str, str]) -> tuple[Question, ...]:
+def applicable_questions(form: Form, state: FormState) -> tuple[Question, ...]:
     """Return the questions whose `when` condition holds for these answers, in order."""
-    return tuple(question for question in form.questions if question.applies(answers))
+    return tuple(question for question in form.questions if question.applies(state))
 
 
 def current_question(form: Form, draft: Draft) -> Question | None:
@@ -147,7 +145,7 @@ def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft
     question = form.questions[0] if form.has_single_question else current_question(form, draft)
     if question is None:
         raise Refusal("form-review-takes-buttons")
-    parsed = parse_answers(question, text, ParseContext(draft.answers, now))
+    parsed = parse_answers(question, text, ParseContext(draft.answers, now, draft.control))
     merged = merge(draft.answers, parsed)
     valid_answers = _drop_invalid_answers(form, draft, merged, now)
     return advance(form, replace(draft, answers=valid_answers))
@@ -174,8 +172,8 @@ def parse_answers(question: Question, text: str, context: ParseContext) -> Mappi
 
 def keep_day(draft: Draft, day: date) -> Draft:
     """Return the draft still at its question, which now waits for the hour of this day."""
-    answers = {**draft.answers, TYPED_DAY_KEY: day.isoformat()}
-    return replace(draft, answers=answers, version=draft.version + 1)
+    control = replace(draft.control, typed_day=day)
+    return replace(draft, control=control, version=draft.version + 1)
 
 
 def skip_question(form: Form, draft: Draft) -> Draft:
@@ -211,12 +209,12 @@ def step_back(form: Form, draft: Draft) -> Draft:
     From a question that was reopened in a complete form, go back to the review instead. From
     "At what time?", go back to the day.
     """
-    if TYPED_DAY_KEY in draft.answers:
+    if draft.control.typed_day:
         return _move_to(draft, draft.step)
     if is_reopened(form, draft):
         return advance(form, draft)
     earlier_questions = []
-    for question in applicable_questions(form, draft.answers):
+    for question in applicable_questions(form, draft.state):
         if question.key == draft.step:
             break
         earlier_questions.append(question)
@@ -233,12 +231,12 @@ def _depends_on(form: Form, draft: Draft, earlier: Question) -> bool:
     question = current_question(form, draft)
     if question is None or earlier.default is None:
         return False
-    return not question.when({**draft.answers, earlier.key: earlier.default})
+    return not question.when(draft.state.updated({earlier.key: earlier.default}))
 
 
 def jump_to_question(form: Form, draft: Draft, key: str) -> Draft:
     """Return the draft at the given question; raise Refusal if that question does not apply."""
-    if key not in _applicable_keys(form, draft.answers):
+    if key not in _applicable_keys(form, draft.state):
         raise Refusal("form-no-such-question")
     return _move_to(draft, key)
 
@@ -256,27 +254,25 @@ def revalidate(form: Form, draft: Draft, *, now: datetime) -> Draft:
 
 def find_validation_error(form: Form, draft: Draft, *, now: datetime) -> Refusal | None:
     """Return the refusal for the first answer that is no longer valid, or None if all are."""
-    context = ParseContext(draft.answers, now)
-    for question in applicable_questions(form, draft.answers):
+    context = ParseContext(draft.answers, now, draft.control)
+    for question in applicable_questions(form, draft.state):
         refusal = _find_refusal(form, draft, question, context)
         if refusal is not None:
             return refusal
     return None
 
 
-def answers_to_submit(form: Form, answers: Mapping[str, str]) -> dict[str, str]:
+def answers_to_submit(form: Form, state: FormState) -> dict[str, str]:
     """Return the answers without those to inapplicable questions."""
-    keys = [*_applicable_keys(form, answers), PRESET_KEY]
+    keys = _applicable_keys(form, state)
     keys += [question.key for question in form.questions if question.is_always_submitted]
-    return {key: answers[key] for key in keys if key in answers}
+    return {key: state[key] for key in keys if key in state}
 
 
 def to_submission(form: Form, draft: Draft, *, is_silent: bool = False) -> Draft:
-    """Return the draft as the form's submit handler gets it. For `is_silent`, see SILENT_KEY."""
-    answers = answers_to_submit(form, draft.answers)
-    if is_silent:
-        answers[SILENT_KEY] = "yes"
-    return replace(draft, answers=answers)
+    """Return the draft as the form's submit handler gets it: of its control, only the preset."""
+    control = Control(preset=draft.control.preset, is_silent=is_silent)
+    return replace(draft, answers=answers_to_submit(form, draft.state), control=control)
 
 
 def is_complete(form: Form, draft: Draft) -> bool:
@@ -286,15 +282,14 @@ def is_complete(form: Form, draft: Draft) -> bool:
 
 def advance(form: Form, draft: Draft) -> Draft:
     """Return the next version of the draft, at its first unanswered question or the review."""
-    asked_keys = set(draft.answers.get(ASKED_KEY, "").split()) - {draft.step}
-    answers = merge(draft.answers, {ASKED_KEY: " ".join(sorted(asked_keys)) or None})
-    draft = replace(draft, answers=answers)
-    for key in _applicable_keys(form, answers):
+    answers = draft.answers
+    asked_keys = draft.control.asked - {draft.step}
+    draft = replace(draft, control=replace(draft.control, asked=asked_keys))
+    for key in _applicable_keys(form, draft.state):
         is_offered = key in asked_keys and answers.get(key) == draft.initial_answers.get(key)
         if key not in answers or is_offered:
-            draft = _move_to(draft, key)
             day = answers.get(known_day_key(key))
-            return replace(draft, answers=merge(draft.answers, {TYPED_DAY_KEY: day}))
+            return _move_to(draft, key, typed_day=date.fromisoformat(day) if day else None)
     return _move_to(draft, REVIEW_STEP)
 
 
@@ -306,21 +301,22 @@ def needs_check(form: Form, draft: Draft, key: str, value: str) -> bool:
     return not form.is_edit or value != draft.initial_answers.get(key)
 
 
-def _applicable_keys(form: Form, answers: Answers) -> list[str]:
-    return [question.key for question in applicable_questions(form, answers)]
+def _applicable_keys(form: Form, state: FormState) -> list[str]:
+    return [question.key for question in applicable_questions(form, state)]
 
 
-def _move_to(draft: Draft, step: str) -> Draft:
-    answers = merge(draft.answers, {TYPED_DAY_KEY: None, CORRECTION_KEY: None, WARNED_KEY: None})
-    return replace(draft, step=step, answers=answers, version=draft.version + 1)
+def _move_to(draft: Draft, step: str, typed_day: date | None = None) -> Draft:
+    control = replace(draft.control, typed_day=typed_day, correction="", warned=0)
+    return replace(draft, step=step, control=control, version=draft.version + 1)
 
 
 def _drop_invalid_answers(
     form: Form, draft: Draft, answers: dict[str, str], now: datetime
 ) -> dict[str, str]:
     valid_answers = dict(answers)
-    for question in applicable_questions(form, answers):
-        if _find_refusal(form, draft, question, ParseContext(valid_answers, now)) is not None:
+    for question in applicable_questions(form, FormState(answers, draft.control)):
+        context = ParseContext(valid_answers, now, draft.control)
+        if _find_refusal(form, draft, question, context) is not None:
             del valid_answers[question.key]
     return valid_answers
 

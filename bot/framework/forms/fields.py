@@ -7,7 +7,7 @@ from contextlib import suppress
 from datetime import datetime, tzinfo
 from functools import partial
 
-from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.draft import Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import InputKind, Question, Tell, Widget
 from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls, strip_html
@@ -15,14 +15,13 @@ from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls, strip_ht
 _MAX_UNFOLDED_OPTIONAL_FIELDS = 10
 
 
-def page_questions(form: Form, answers: Answers) -> list[Question]:
+def page_questions(form: Form, state: FormState) -> list[Question]:
     """Return the questions that apply now, or would after another choice on the same page."""
-    hidden_keys = answers.get(HIDDEN_KEY, "").split()
     questions = []
     for question in form.questions:
-        if question.key in hidden_keys or is_asked_apart(form, question):
+        if state.is_hidden(question.key) or is_asked_apart(form, question):
             continue
-        if question.when(answers) or find_condition(form, question, answers):
+        if question.when(state) or find_condition(form, question, state):
             questions.append(question)
     return questions
 
@@ -38,8 +37,8 @@ def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) ->
     A form that asks nothing, such as an edit, is opened to change what it has, and so folds
     nothing unless it has very many optional fields. Nor is a single question folded.
     """
-    questions = page_questions(form, draft.answers)
-    applicable_keys = {question.key for question in questions if question.when(draft.answers)}
+    questions = page_questions(form, draft.state)
+    applicable_keys = {question.key for question in questions if question.when(draft.state)}
     asks_nothing = form.is_edit or applicable_keys <= draft.initial_answers.keys()
     optional_count = sum(question.optional for question in questions)
     if form.build_for or (asks_nothing and optional_count <= _MAX_UNFOLDED_OPTIONAL_FIELDS):
@@ -52,7 +51,7 @@ def list_folded_keys(form: Form, draft: Draft, keys_in_view: Collection[str]) ->
         if question.is_review_only:
             is_folded = draft.answers.get(key) == draft.initial_answers.get(key)
         else:
-            condition = find_condition(form, question, draft.answers)
+            condition = find_condition(form, question, draft.state)
             is_folded = key not in applicable_keys and condition.keys() <= set(keys)
         if is_folded:
             keys.append(key)
@@ -66,28 +65,28 @@ def _stays_in_view(question: Question) -> bool:
 
 
 def find_choice_condition(
-    form: Form, question: Question, choice: str, answers: Answers
+    form: Form, question: Question, choice: str, state: FormState
 ) -> Mapping[str, list[str]]:
     """Return {key: choices} under which a question offers a choice; {} if no choice affects it."""
-    return _find_enabling(form, question, partial(question.choices.offers, choice), answers)
+    return _find_enabling(form, question, partial(question.choices.offers, choice), state)
 
 
-def find_condition(form: Form, question: Question, answers: Answers) -> Mapping[str, list[str]]:
+def find_condition(form: Form, question: Question, state: FormState) -> Mapping[str, list[str]]:
     """Return {key: choices} under which a question applies; {} if no choice affects it.
 
     The choice "" stands for a typed answer, or none.
     """
-    return _find_enabling(form, question, question.when, answers)
+    return _find_enabling(form, question, question.when, state)
 
 
 def _find_enabling(
-    form: Form, question: Question, holds: Callable[[Answers], bool], answers: Answers
+    form: Form, question: Question, holds: Callable[[FormState], bool], state: FormState
 ) -> Mapping[str, list[str]]:
     for earlier in form.questions[: form.questions.index(question)]:
         if is_asked_apart(form, earlier):
             continue
-        values = dict.fromkeys((*earlier.choices, "", answers.get(earlier.key, "")))
-        enabling = [value for value in values if holds({**answers, earlier.key: value})]
+        values = dict.fromkeys((*earlier.choices, "", state.get(earlier.key, "")))
+        enabling = [value for value in values if holds(state.updated({earlier.key: value}))]
         if earlier.choices and 0 < len(enabling) < len(values):
             return {earlier.key: enabling}
     return {}

@@ -18,7 +18,7 @@ from bot.framework.forms import (
     services,
     views,
 )
-from bot.framework.forms.draft import CORRECTION_KEY, WAITING_KEY, Draft, merge
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.question_types import ParseContext, Question, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.permissions import Permission
@@ -123,7 +123,7 @@ def keep_answer(request: Request, callback: callbacks.KeepAnswer) -> Screen:
     draft = _get_draft(request, callback)
     question = engine.current_question(services.load_route(request, draft).form, draft)
     if question and question.is_picker and draft.answers.get(question.key):
-        context = ParseContext(draft.answers, request.local_now)
+        context = ParseContext(draft.answers, request.local_now, draft.control)
         question.parse(draft.answers[question.key], context)  # it may refuse too few ticks
     return services.apply_transition(request, draft, engine.keep_answer)
 
@@ -249,8 +249,7 @@ def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
     if draft is None:
         raise Refusal("form-out-of-date")
     authorise_form(request, draft.form, draft.subject)
-    declined = {WAITING_KEY: None, CORRECTION_KEY: None}
-    draft = replace(draft, answers=merge(draft.answers, declined))
+    draft = replace(draft, control=replace(draft.control, waiting=None, correction=""))
     return services.save_and_show_step(request, services.fit_to_form(request, draft))
 
 
@@ -260,7 +259,7 @@ def show_draft(request: Request, callback: callbacks.StepCallback) -> Screen:
 
 def _confirm_restart(request: Request, callback: callbacks.RestartForm) -> Confirmation | None:
     """Ask, unless the button itself has said that a new message replaces the draft."""
-    if WAITING_KEY in _get_draft(request, callback).answers:
+    if _get_draft(request, callback).control.waiting:
         return None
     question = Heading(Text("form-start-over-sure"), summary=Text("form-answers-will-go"))
     return Confirmation([question], Text("form-yes-start-over"))

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import replace
-from datetime import date, datetime, time
+from datetime import datetime, time
 
 from bot.framework import dates
 from bot.framework.forms import callbacks, views
-from bot.framework.forms.draft import TYPED_DAY_KEY, Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import ParseContext, Question
 from bot.framework.request import Request
 from bot.framework.screen import Button, Capitalised, Screen, Text, screen
-from bot.lib.refusal import Refusal, is_refused
+from bot.lib.refusal import Refusal, is_refused, require_target
 
 _HOURS_BY_ROW = {2: (9, 10, 11, 12), 3: (14, 15, 16, 17)}
 
@@ -22,7 +22,7 @@ def hour_screen(
     request: Request, form: Form, draft: Draft, question: Question, refusal: Refusal | None
 ) -> Screen:
     """Name the day, and offer the hour of the present answer and the usual ones."""
-    day = date.fromisoformat(draft.answers[TYPED_DAY_KEY])
+    day = require_target(draft.control.typed_day)
     prompt = Text.of(
         "form-hour",
         day=Capitalised(dates.weekday_and_day(request, day)),
@@ -50,5 +50,5 @@ def hour_screen(
 
 
 def _is_accepted(request: Request, draft: Draft, question: Question, answer: str) -> bool:
-    context = ParseContext(draft.answers, request.local_now)
+    context = ParseContext(draft.answers, request.local_now, draft.control)
     return not is_refused(lambda: question.parse(answer, context))

@@ -123,7 +123,7 @@ def find_stale_answer(context: Context, form: Form, draft: Draft) -> StaleAnswer
 
     What an edited record already had is not checked again, unless the edit itself rules it out.
     """
-    for question in applicable_questions(form, draft.answers):
+    for question in applicable_questions(form, draft.state):
         if not question.is_picker:
             continue
         ids = set(picked_ids(draft.answers.get(question.key, "")))

@@ -9,12 +9,12 @@ from enum import StrEnum
 from typing import TYPE_CHECKING
 
 from bot.framework.forms.draft import (
-    ASKED_KEY,
-    TYPED_DAY_KEY,
+    NO_CONTROL,
     Answers,
+    Control,
     Draft,
+    FormState,
     first_offer_key,
-    list_hidden_keys,
 )
 from bot.framework.screen import Button, Text
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -69,6 +69,7 @@ class ParseContext:
 
     answers: Answers
     now: datetime
+    control: Control = NO_CONTROL
     is_whole_answer: bool = False
     """The input is the edited content of a field, never a correction to the saved answer."""
 
@@ -77,20 +78,17 @@ class ParseContext:
         return self.now.date()
 
     @property
-    def typed_day(self) -> date | None:
-        """The day whose hour is being asked for, if one was typed without it."""
-        typed = self.answers.get(TYPED_DAY_KEY)
-        return date.fromisoformat(typed) if typed else None
+    def state(self) -> FormState:
+        return FormState(self.answers, self.control)
 
     def day_of(self, key: str) -> date:
         """Return the day that a time alone is on: the one just typed or offered, or the answer's.
 
         Without any of these it is today.
         """
-        if self.typed_day:
-            return self.typed_day
-        is_asked = key in self.answers.get(ASKED_KEY, "").split()
-        if is_asked and first_offer_key(key) in self.answers:
+        if self.control.typed_day:
+            return self.control.typed_day
+        if key in self.control.asked and first_offer_key(key) in self.answers:
             key = first_offer_key(key)
         try:
             answer = datetime.fromisoformat(self.answers[key])
@@ -153,7 +151,7 @@ class Choices:
     """Replace the messages `<label_prefix>-<choice>`, as in a question that is made from data."""
     hints: Mapping[str, Text] = field(default_factory=dict, hash=False)
     """A line that explains a choice, for those that need one."""
-    offers: Callable[[str, Answers], bool] = lambda _choice, _answers: True
+    offers: Callable[[str, FormState], bool] = lambda _choice, _answers: True
     """Whether a choice is shown, given the earlier answers."""
     preselected: str = ""
     """The choice that a page ticks until there is an answer. Unlike a default, a chat asks it."""
@@ -220,7 +218,7 @@ class Question:
     choices: Choices = Choices()
     picker: Picker | None = None
     files: FileRules = FileRules()
-    when: Callable[[Answers], bool] = always_ask
+    when: Callable[[FormState], bool] = always_ask
     """Whether the question applies, given the answers so far."""
     display: Callable[[str], object] = lambda value: value
     """Converts the stored value to a `Text` variable for showing to the user."""
@@ -236,12 +234,12 @@ class Question:
 
     Returns values by question key; None clears an answer, so that it is asked again.
     """
-    suggest: Callable[[Answers], Suggestions] = lambda _answers: Suggestions()
+    suggest: Callable[[FormState], Suggestions] = lambda _answers: Suggestions()
     notes: Callable[[Answers], Sequence[Text]] = lambda _answers: ()
     """Paragraphs shown with an existing answer, at its question and in the review."""
-    prompt_key: Callable[[Answers], str] | None = None
+    prompt_key: Callable[[FormState], str] | None = None
     """Chooses the `question-<name>` prompt from earlier answers; by default the name is `key`."""
-    chat_prompt: Callable[[Answers], Text | None] = lambda _answers: None
+    chat_prompt: Callable[[FormState], Text | None] = lambda _answers: None
     """Returns a chat's own prompt, such as one that names the form's subject."""
     buttons: Callable[[Request, Draft], Sequence[Button]] = lambda _request, _draft: ()
     """Returns further buttons of its step in a chat, which leave the form open."""
@@ -267,9 +265,9 @@ class Question:
     is_always_submitted: bool = False
     """Whether its answer is submitted even if another answer has since made `when` false."""
 
-    def applies(self, answers: Answers) -> bool:
+    def applies(self, state: FormState) -> bool:
         """Return whether it is asked: its condition holds, and it is not hidden."""
-        return self.when(answers) and self.key not in list_hidden_keys(answers)
+        return self.when(state) and not state.is_hidden(self.key)
 
     @property
     def has_dates(self) -> bool:

@@ -11,6 +11,7 @@ from functools import partial
 from itertools import groupby
 from zoneinfo import ZoneInfo
 
+from bot.framework.forms.draft import FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import (
     Choices,
@@ -64,7 +65,7 @@ MAX_COVERING_TEXT_CHARS = 1000
 MOVE_REASON = "move_reason"
 """The key of the optional question why a record is moved; see `Editing.move_key`."""
 
-Condition = Callable[[Mapping[str, str]], bool]
+Condition = Callable[[FormState], bool]
 
 FILE_REFERENCE = re.compile(r"(?:document|photo|voice|audio|video|video_note):[A-Za-z0-9_-]{1,250}")
 """Matches the reference to an uploaded file."""

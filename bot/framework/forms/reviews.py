@@ -115,7 +115,7 @@ def review_screen(
     summary = lines(review.summary)
     if outgoing.group_posts:
         summary = Text.of("review-with-groups", summary=summary, groups=outgoing.group_posts[0])
-    questions = engine.applicable_questions(form, draft.answers)
+    questions = engine.applicable_questions(form, draft.state)
     listed = [question for question in questions if _is_worth_listing(form, draft, question)]
     unquoted = [question for question in listed if question.key not in review.quoted_keys]
 
@@ -196,7 +196,7 @@ def _list_buttons(form: Form, draft: Draft, review: Review, submit: Button) -> l
 
 def _list_edit_buttons(form: Form, draft: Draft, review: Review) -> list[Button]:
     """Return the named buttons of those questions that apply. A switch that is on is green."""
-    questions = {each.key: each for each in engine.applicable_questions(form, draft.answers)}
+    questions = {each.key: each for each in engine.applicable_questions(form, draft.state)}
     buttons = []
     for row, labels in enumerate(review.edits, FIRST_EDIT_ROW):
         for key, label in labels.items():
@@ -235,7 +235,7 @@ def answers_screen(request: Request, form: Form, draft: Draft) -> Screen:
     """
     in_words = pickers.answers_in_words(request, form, draft.answers, draft.subject)
     translator = request.app.renderer.translator.for_chat(request.today)
-    questions = list(engine.applicable_questions(form, draft.answers))
+    questions = list(engine.applicable_questions(form, draft.state))
     if len(questions) > MAX_ITEMS_PER_PAGE:
         questions.sort(key=_is_rarely_changed)
 

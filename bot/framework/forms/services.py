@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -14,13 +13,10 @@ from bot.framework.feature import FormRoute
 from bot.framework.forms import engine, hour_step, pickers, reading, reviews, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm, SubmitSilently
 from bot.framework.forms.draft import (
-    HIDDEN_KEY,
-    LATE_KEY,
-    TYPED_DAY_KEY,
-    WAITING_KEY,
-    WARNED_KEY,
     Answers,
     Draft,
+    FormState,
+    Replacement,
     ShownReview,
     merge,
 )
@@ -44,9 +40,6 @@ _TRANSITIONS = {
 }
 """The moves between steps, by the locale key of the button, whose label can also be typed."""
 
-_SOURCE_KEY = "source"
-"""Among the answers under `WAITING_KEY`: the record that holds their chat message."""
-
 
 def load_route(request: Request, draft: Draft) -> FormRoute:
     """Return the route of an authorised draft, whose form has the questions for its subject."""
@@ -69,7 +62,8 @@ def open_form_with_defaults(
 ) -> Screen:
     """Start a form that was declared with `Routes.form`, or offer the user's draft of it.
 
-    `answers` are those that the user has already given; they replace any such draft.
+    `answers` are those that the user has already given; they replace any such draft. Pass a
+    `FormState` to hide questions or to set the preset as well.
     `step` is the key of the question to start at, even if it has an answer.
 
     Raises:
@@ -79,10 +73,7 @@ def open_form_with_defaults(
     route = _with_questions(request, route, subject)
     form = route.form
     initial = _initial_answers(request, route, subject)
-    given = dict(answers or {})
-    if HIDDEN_KEY in given:
-        given[HIDDEN_KEY] += f" {initial.get(HIDDEN_KEY, '')}"
-    draft = engine.new_draft(form, subject_id=subject, answers=given, initial=initial)
+    draft = engine.new_draft(form, subject_id=subject, answers=answers or {}, initial=initial)
     saved = request.store.drafts.find(request.actor.id, form.name, subject)
     if saved and saved.has_changes and not answers:
         return views.saved_draft_screen(form, fit_to_form(request, saved)).marked(
@@ -132,9 +123,8 @@ def open_form_to_read(
     if saved and saved.answers.get(reading.TEXTS_KEY) == texts:  # as after a double tap
         draft = saved
     elif saved and saved.has_changes:
-        answers = merge(draft.answers, {_SOURCE_KEY: source.key if source else None})
-        waiting = {**saved.answers, WAITING_KEY: json.dumps(answers)}
-        saved = replace(saved, answers=waiting)
+        waiting = Replacement(draft.state, source.key if source else "")
+        saved = replace(saved, control=replace(saved.control, waiting=waiting))
         request.store.drafts.save(request.actor.id, saved, request.now, is_open=False)
         return views.saved_draft_screen(form, saved).marked(route.marker(request)).as_note()
     else:
@@ -150,13 +140,12 @@ def open_form_to_read(
 def start_over(request: Request, draft: Draft) -> Screen:
     """Delete a draft and open the same form with its initial answers, or a new message's."""
     request.store.drafts.delete(request.actor.id, draft)
-    answers = json.loads(draft.answers.get(WAITING_KEY, "{}"))
-    source_key = answers.pop(_SOURCE_KEY, "")
+    waiting = draft.control.waiting or Replacement(FormState())
     form = request.app.forms[draft.form].form
-    step = open_form_with_defaults(request, form, draft.subject, answers)
-    if source_key:
+    step = open_form_with_defaults(request, form, draft.subject, waiting.state)
+    if waiting.source_key:
         request.store.typed_messages.move_to_draft(
-            request.actor.id, Subject.from_key(source_key), draft, reading.step_of(0)
+            request.actor.id, Subject.from_key(waiting.source_key), draft, reading.step_of(0)
         )
     return step
 
@@ -176,17 +165,16 @@ def prepare_draft(request: Request, form_name: str, subject: int, answers: Answe
     return draft
 
 
-def _initial_answers(request: Request, route: FormRoute, subject: int) -> dict[str, str]:
+def _initial_answers(request: Request, route: FormRoute, subject: int) -> FormState:
     """Return the answers with which a form opens; raise Refusal if it cannot be opened now."""
     form = route.form
-    initial = form.defaults
-    initial |= route.initial(request, subject) if route.initial else {}
-    initial |= _look_up_facts(request, form)
+    own = engine.to_state(route.initial(request, subject) if route.initial else {})
+    initial = FormState({**form.defaults, **own, **_look_up_facts(request, form)}, own.control)
     for question in form.questions:
         if question.is_picker and not initial.get(question.key):
-            initial |= _preset_picker(request, form, question, initial, subject)
+            initial = _preset_picker(request, form, question, initial, subject)
         elif question.is_picker and question.default == initial[question.key]:
-            initial |= _hide_if_no_other_option(request, question, initial, subject)
+            initial = _hide_if_no_other_option(request, question, initial, subject)
     return initial
 
 
@@ -216,47 +204,41 @@ def fit_to_form(request: Request, draft: Draft) -> Draft:
         try:
             initial = _initial_answers(request, route, draft.subject)
         except Refusal:  # a draft may be finished even if no new one could be begun
-            initial = route.form.defaults
+            initial = FormState(route.form.defaults)
         draft = engine.add_initial_answers(route.form, draft, initial)
     return engine.repair_step(route.form, draft)
 
 
 def _preset_picker(
-    request: Request, form: Form, question: Question, initial: Answers, subject: int
-) -> dict[str, str]:
+    request: Request, form: Form, question: Question, initial: FormState, subject: int
+) -> FormState:
     """Hide an optional picker that has no options, and take the only option of a required one.
 
     An edit asks even then: it saves only what differs from the initial answers.
     """
     if question.optional and question.picker and question.picker.is_known_to_have_options(request):
-        return {}
+        return initial
     options = pickers.list_options(request, question, subject)
     if question.optional:
         if options:
-            return {}
-        return _hide(question, initial)
+            return initial
+        return initial.hiding(question.key)
     if not options and question.applies(initial):
         raise Refusal("pick-no-options", label=Text(text_keys.label_key(question.key)))
     if len(options) == 1 and not form.is_edit:
         [only_id] = options
-        return {question.key: str(only_id)}
-    return {}
+        return initial.updated({question.key: str(only_id)})
+    return initial
 
 
 def _hide_if_no_other_option(
-    request: Request, question: Question, initial: Answers, subject: int
-) -> dict[str, str]:
+    request: Request, question: Question, initial: FormState, subject: int
+) -> FormState:
     """Hide a picker that offers nothing but its default. Its answer is then not submitted."""
     ids = {str(option_id) for option_id in pickers.list_options(request, question, subject)}
     if ids == {question.default}:
-        return _hide(question, initial)
-    return {}
-
-
-def _hide(question: Question, answers: Answers) -> dict[str, str]:
-    """Return the change to the answers that adds a question to the hidden ones."""
-    hidden_keys = answers.get(HIDDEN_KEY, "")
-    return {HIDDEN_KEY: f"{hidden_keys} {question.key}"}
+        return initial.hiding(question.key)
+    return initial
 
 
 def save_draft(request: Request, draft: Draft) -> bool:
@@ -295,7 +277,7 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
 def _find_unusable_answer(request: Request, draft: Draft) -> tuple[str, Refusal] | None:
     """Return the key of the first answer that `Form.find_unusable_choices` rules out, and why."""
     form = load_route(request, draft).form
-    submitted = engine.answers_to_submit(form, draft.answers)
+    submitted = engine.answers_to_submit(form, draft.state)
     for (key, choice), refusal in form.find_unusable_choices(request, draft).items():
         if submitted.get(key) == choice:
             return key, refusal
@@ -320,7 +302,7 @@ def show_step(
         step = show_confirmation(request, draft)
     elif question.is_picker:
         step = pickers.picker_screen(request, form, draft, question, only_ids)
-    elif TYPED_DAY_KEY in draft.answers:
+    elif draft.control.typed_day:
         step = hour_step.hour_screen(request, form, draft, question, refusal)
         step = step.append(*reading.explain_doubt(request, form, draft))
     elif question.is_file_list:
@@ -354,8 +336,8 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
     review, digest = _draw_review(request, draft)
     if request.store.sql.read_only:
         return review
-    if WARNED_KEY in draft.answers:  # or the review's button would count as the "Yes"
-        unwarned = replace(draft, answers=merge(draft.answers, {WARNED_KEY: None}))
+    if draft.control.warned:  # or the review's button would count as the "Yes"
+        unwarned = replace(draft, control=replace(draft.control, warned=0))
         request.store.drafts.save(request.actor.id, unwarned, request.now, is_open=False)
     shown = request.store.drafts.find_review(request.actor.id, draft.version)
     if shown is None or not _reads_the_same(request, draft, shown, digest):
@@ -376,7 +358,7 @@ def _draw_review(request: Request, draft: Draft) -> tuple[Screen, int]:
         preview = preview.append_buttons(views.leave_button(form, draft))
     elif route.warning:
         preview = route.warning(request, draft)
-    elif not form.needs_review and LATE_KEY in draft.answers:
+    elif not form.needs_review and draft.control.is_late:
         preview = reviews.review_late_answer(request, route, draft)
     if isinstance(preview, Screen):
         consequences = rehearse_consequences(request, route, draft)
@@ -430,7 +412,7 @@ def submit_button(request: Request, draft: Draft) -> Button:
     key = translator.choose_key(text_keys.submit_key(route.form), "record-save")
     label = route.form.submit_label or Text(key)
     if route.submit_label:
-        label = route.submit_label(request, draft.answers)
+        label = route.submit_label(request, draft.state)
     button = Button(label, SubmitForm(draft.version, draft.subject, draft.form))
     if route.form.is_destructive:
         return button.as_confirmation()
@@ -471,7 +453,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     question = engine.current_question(route.form, draft)
     if question and question.is_picker:
         return _pick_by_name(request, draft, question, text)
-    if TYPED_DAY_KEY in draft.answers and text.isdecimal():
+    if draft.control.typed_day and text.isdecimal():
         text = f"at {text}"  # after "At what time?", a number can only be an hour
     try:
         if question:
@@ -578,7 +560,7 @@ def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen
 def resolve_answer(request: Request, question: Question, draft: Draft, text: str) -> str:
     """Return the value of the choice or suggestion with this label, else the text itself."""
     labels = {choice: text_keys.choice_label(question, choice) for choice in question.choices}
-    for label, answer in question.suggest(draft.answers).answers:
+    for label, answer in question.suggest(draft.state).answers:
         labels[answer] = label
     translate = request.app.renderer.translator.to_plain_text
     translated = {value: translate(label, request.language) for value, label in labels.items()}
@@ -596,7 +578,7 @@ def apply_transition(
 def continue_form(request: Request, draft: Draft) -> Screen:
     """Save the draft and show its step, or submit it if it is complete and needs no review."""
     route = load_route(request, draft)
-    if draft.step != engine.REVIEW_STEP or LATE_KEY in draft.answers:
+    if draft.step != engine.REVIEW_STEP or draft.control.is_late:
         return save_and_show_step(request, draft)
     if route.form.needs_review or route.form.is_reviewed_if(request, draft):
         return save_and_show_step(request, draft)
@@ -625,7 +607,7 @@ def submit_reviewed(
             draft,
             is_silent=is_silent,
             is_reviewed=is_reviewed,
-            agreed_digest=int(draft.answers.get(WARNED_KEY, 0)),
+            agreed_digest=draft.control.warned,
         )
     if obstacle := check_complete_draft(request, route, draft):
         return replace(obstacle, alert=Text("press-outdated"), is_refusal=True)
@@ -658,7 +640,7 @@ def submit_draft(
             result = route.submit(request, submission)
     except UnconfirmedError as error:
         warned = engine.advance(route.form, draft)
-        warned = replace(warned, answers={**warned.answers, WARNED_KEY: str(error.digest)})
+        warned = replace(warned, control=replace(warned.control, warned=error.digest))
         save_draft(request, warned)
         if not is_reviewed:  # "Yes" must not rest on a review of earlier answers
             request.store.drafts.forget_review(request.actor.id, warned.version)

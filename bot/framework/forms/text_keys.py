@@ -6,7 +6,7 @@ functions to find the messages that are missing or left over.
 
 from __future__ import annotations
 
-from bot.framework.forms.draft import Answers
+from bot.framework.forms.draft import FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Question
 from bot.framework.screen import Text
@@ -16,9 +16,9 @@ def label_of(question: Question) -> Text:
     return question.label or Text(label_key(question.key))
 
 
-def prompt_of(form: Form, question: Question, answers: Answers) -> Text:
-    own_prompt = question.chat_prompt(answers) or question.prompt
-    return own_prompt or Text(prompt_key(form, question, answers))
+def prompt_of(form: Form, question: Question, state: FormState) -> Text:
+    own_prompt = question.chat_prompt(state) or question.prompt
+    return own_prompt or Text(prompt_key(form, question, state))
 
 
 def choice_label(question: Question, choice: str) -> Text:
@@ -30,20 +30,20 @@ def label_key(question_key: str) -> str:
     return f"label-{question_key}"
 
 
-def prompt_key(form: Form, question: Question, answers: Answers) -> str:
+def prompt_key(form: Form, question: Question, state: FormState) -> str:
     """Return the key of the message that asks a question, given the earlier answers."""
-    return f"question-{_prompt_name(form, question, answers)}"
+    return f"question-{_prompt_name(form, question, state)}"
 
 
-def field_key(form: Form, question: Question, answers: Answers) -> str:
+def field_key(form: Form, question: Question, state: FormState) -> str:
     """Return the key of the optional message that replaces the prompt on a web page."""
-    return f"field-{_prompt_name(form, question, answers)}"
+    return f"field-{_prompt_name(form, question, state)}"
 
 
-def _prompt_name(form: Form, question: Question, answers: Answers) -> str:
+def _prompt_name(form: Form, question: Question, state: FormState) -> str:
     name = question.key
     if question.prompt_key:
-        name = question.prompt_key(answers)
+        name = question.prompt_key(state)
     if name == "text":  # many forms have a question with this key, and each words it differently
         return form.name
     return name

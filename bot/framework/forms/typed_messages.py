@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from hashlib import sha256
+
+from bot.framework.forms.draft import NO_CONTROL, Control, FormState, merge
 
 
 @dataclass(frozen=True)
@@ -31,6 +33,22 @@ class TypedMessage:
     record_type: str = ""
     """With `record_id`, the record that has it; "" if it was saved as something else."""
     record_id: int = 0
+    given_control: Control = NO_CONTROL
+    """What it set in the draft's control, such as a day without its hour."""
+    earlier_control: Control = NO_CONTROL
+    """The same parts of the control before it came, and those that it cleared."""
+
+    def is_in_force(self, state: FormState) -> bool:
+        """Return whether a draft still has all that the message gave."""
+        has_answers = all(state.get(key) == value for key, value in self.given.items())
+        return has_answers and self.given_control.to_dict().items() <= vars(state.control).items()
+
+    def take_back(self, state: FormState) -> FormState:
+        """Return a draft's state without what the message gave, and with what it cleared."""
+        others = {key: value for key, value in state.items() if key not in self.given}
+        unset = {name: getattr(NO_CONTROL, name) for name in self.given_control.to_dict()}
+        control = self.earlier_control.overlaid(replace(state.control, **unset))
+        return FormState(merge({}, {**self.earlier, **others}), control)
 
     @property
     def destination(self) -> tuple[object, ...]:

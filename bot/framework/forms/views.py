@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.framework.callbacks import Callback
 from bot.framework.forms import callbacks, engine, text_keys
-from bot.framework.forms.draft import ASKED_KEY, WAITING_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Draft
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import InputKind, Question
 from bot.framework.i18n import refusal_text
@@ -45,7 +45,7 @@ def question_screen(
         paragraphs.append(current_answer_text(question, draft.answers[question.key]))
         paragraphs += question.notes(draft.answers)
         paragraphs.append(Closing(question.text.correction_hint))
-    paragraphs.append(Closing(question.suggest(draft.answers).hint))
+    paragraphs.append(Closing(question.suggest(draft.state).hint))
     return screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
 
 
@@ -62,7 +62,7 @@ def with_resolved_choices(request: Request, question: Question, answers: Answers
 
 def prompt_block(request: Request, form: Form, draft: Draft, question: Question) -> Block:
     """Return the form's echo, or its name and the step, above the question and its hint."""
-    prompt = text_keys.prompt_of(form, question, draft.answers)
+    prompt = text_keys.prompt_of(form, question, draft.state)
     if form.echo:
         return lines(form.echo(request, draft), prompt)
     return lines(_step_position(form, draft), prompt)
@@ -73,7 +73,7 @@ def _step_position(form: Form, draft: Draft) -> Text | None:
 
     Questions that the form opened with an answer to are not steps. An answer can add or drop some.
     """
-    questions = engine.applicable_questions(form, draft.answers)
+    questions = engine.applicable_questions(form, draft.state)
     steps = [question.key for question in questions if question.key not in draft.initial_answers]
     if draft.step not in steps or len(steps) == 1 or engine.is_reopened(form, draft):
         return None
@@ -133,7 +133,7 @@ def display_answer(question: Question, answers: Mapping[str, str]) -> Text:
 def saved_draft_screen(form: Form, draft: Draft) -> Screen:
     """Describe a draft that the user left, with buttons to resume, restart or delete it."""
     summary = Text.of("form-draft-changed-at", form=Capitalised(form.title), at=draft.changed_at)
-    restart_key = "form-use-new-text" if WAITING_KEY in draft.answers else "form-start-over"
+    restart_key = "form-use-new-text" if draft.control.waiting else "form-start-over"
     restart = Button(Text(restart_key), callbacks.RestartForm(draft.version))
     buttons = [
         resume_draft_button(draft).as_primary(),
@@ -201,7 +201,7 @@ def _question_buttons(
     for suggestion_id, (label, _answer) in index_suggestions(question, draft).items():
         buttons.append(_answer_button(draft, label, suggestion_id))
     for choice in question.choices:
-        if question.choices.offers(choice, draft.answers):
+        if question.choices.offers(choice, draft.state):
             label = text_keys.choice_label(question, choice)
             button = _answer_button(draft, label, choice)
             buttons.append(replace(button, hint=question.choices.hints.get(choice)))
@@ -214,7 +214,7 @@ def _answer_button(draft: Draft, label: Text, value: str) -> Button:
 
 def index_suggestions(question: Question, draft: Draft) -> dict[str, tuple[Text, str]]:
     """Return the (label, answer) of each suggestion by its id in a button: "#0", "#1", …."""
-    suggestions = question.suggest(draft.answers).answers
+    suggestions = question.suggest(draft.state).answers
     return {f"#{index}": suggestion for index, suggestion in enumerate(suggestions)}
 
 
@@ -223,7 +223,7 @@ def _list_navigation(form: Form, draft: Draft, question: Question) -> list[Butto
     has_answer = bool(draft.answers.get(draft.step))
     buttons = []
     # Where she has reopened a question herself, "Back" keeps its answer.
-    is_raised_by_message = form.is_edit and draft.step in draft.answers.get(ASKED_KEY, "").split()
+    is_raised_by_message = form.is_edit and draft.step in draft.control.asked
     if has_answer and (is_raised_by_message or not engine.is_reopened(form, draft)):
         buttons.append(Button(Text("form-keep"), callbacks.KeepAnswer(draft.version)))
     skip = callbacks.SkipQuestion(draft.version)

@@ -193,7 +193,8 @@ class Messages(Generic[R]):
     tell_more: Callable[[Request, R, Answers, Draft], None] = lambda *_: None
     """Arranges who else hears of the changed answers, once they are in the record's history.
 
-    The draft has `SILENT_KEY` unless the editor chose to tell people beyond the audience.
+    The draft's `Control.is_silent` is set unless the editor chose to tell people beyond
+    the audience.
     """
     cancellation_notice: Callable[[Context, R], Screen] | None = None
     """Builds the message that it was cancelled, in place of the general recall with the reason."""

@@ -12,10 +12,16 @@ from typing import Any
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms import engine, pickers, text_keys
-from bot.framework.forms.draft import HIDDEN_KEY, SILENT_KEY, Answers, Draft, merge
+from bot.framework.forms.draft import (
+    Answers,
+    Control,
+    Draft,
+    FormState,
+    merge,
+)
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Tell, Widget
-from bot.framework.forms.questions import MOVE_REASON, YES, covering_text, text_question
+from bot.framework.forms.questions import MOVE_REASON, covering_text, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, call_list, callbacks, copies, history, responses
@@ -125,7 +131,7 @@ def start_editing(request: Request, callback: callbacks.EditRecord) -> Screen:
     return open_form_with_defaults(request, form, callback.record_id, step=callback.question_key)
 
 
-def initial_answers(record_type: RecordType[Any], request: Request, record_id: int) -> Answers:
+def initial_answers(record_type: RecordType[Any], request: Request, record_id: int) -> FormState:
     """Return the answers with which the edit form opens, hiding what the user may not change.
 
     A required question without an answer is left out, so that it is asked once it applies.
@@ -151,8 +157,7 @@ def initial_answers(record_type: RecordType[Any], request: Request, record_id: i
             answers[question.key] = editable[question.key]
     if record_type.editing.move_key in hidden_keys:
         hidden_keys.append(MOVE_REASON)
-    answers[HIDDEN_KEY] = " ".join(hidden_keys)
-    return answers
+    return FormState(answers).hiding(*hidden_keys)
 
 
 def ask_again(
@@ -165,7 +170,7 @@ def ask_again(
     """
     form = request.app.forms[draft.form].form
     initial_answer = draft.initial_answers.get(key, "")
-    submitted = engine.answers_to_submit(form, draft.answers)
+    submitted = engine.answers_to_submit(form, draft.state)
     record = record_type.get(request, draft.subject)
     current = record_type.list_editable(request, record)
     is_changed_by_user = key in submitted and submitted[key] != initial_answer
@@ -175,13 +180,15 @@ def ask_again(
 
     is_still_editable = key in current
     fresh_answers = initial_answers(record_type, request, draft.subject)
-    newly_hidden = "" if is_still_editable else key
-    hidden_keys = f"{draft.answers.get(HIDDEN_KEY, '')} {newly_hidden}"
-    updates = {key: fresh_answers.get(key), HIDDEN_KEY: hidden_keys}
+    newly_hidden = [] if is_still_editable else [key]
+    control = draft.control.hiding(*newly_hidden)
+    updates = {key: fresh_answers.get(key)}
     draft = replace(
         draft,
         answers=merge(draft.answers, updates),
         initial_answers=merge(draft.initial_answers, updates),
+        control=control,
+        initial_control=draft.initial_control.hiding(*control.hidden),
     )
 
     question = form.questions_by_key[key]
@@ -231,7 +238,7 @@ def is_over(context: Context, record: Record) -> bool:
 def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
     """Save the answers that the user changed, record them, and correct the copies that were sent.
 
-    Recipients are told, unless the draft has `SILENT_KEY` and the changed questions allow that.
+    Recipients are told, unless `Control.is_silent` is set and the changed questions allow that.
     Returns the record's card or, if a file was taken out of a sent record, its history.
     """
     draw_reply = _save_changes(record_type, request, draft, copies.update_copies)
@@ -327,7 +334,7 @@ def _with_whom_to_call(request: Request, saved: Record, response: Screen) -> Scr
 def list_keys_to_tell(request: Request, record: Record, draft: Draft) -> set[str]:
     """Return the keys of the questions whose change, in this edit, a correction would name."""
     record_type = type_of(request, record)
-    is_requested = SILENT_KEY not in draft.answers or _is_move_for_audience(request, record, draft)
+    is_requested = not draft.control.is_silent or _is_move_for_audience(request, record, draft)
     keys = set(record_type.editing.always_told(request, record))
     for question in record_type.editing.form.questions:
         if question.tell is Tell.ALWAYS or (question.tell is Tell.ON_REQUEST and is_requested):
@@ -385,7 +392,9 @@ def edit_record(
     """Save checked answers as "Correct it without telling" would. The caller authorises."""
     record_type = type_of(request, record)
     get_uncancelled(record_type, request, record.id)
-    draft = Draft(record_type.editing.form.name, record.id, answers={**answers, SILENT_KEY: YES})
+    draft = Draft(
+        record_type.editing.form.name, record.id, answers=answers, control=Control(is_silent=True)
+    )
     _save_changes(record_type, request, draft, update_copies)
 
 

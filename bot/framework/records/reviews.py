@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.framework.forms import engine, pickers, reading, views
 from bot.framework.forms.callbacks import EditAnswer, ShowAnswers, SubmitForm, SubmitSilently
-from bot.framework.forms.draft import Draft
+from bot.framework.forms.draft import Draft, FormState
 from bot.framework.forms.question_types import InputKind, Question
 from bot.framework.forms.questions import MOVE_REASON
 from bot.framework.forms.rehearsal import (
@@ -59,7 +59,9 @@ def review_edit(record_type: RecordType[Any], request: Request, draft: Draft) ->
     told_keys = {record_type.editing.move_key}
     if editing.has_readers(request, record):
         told_keys |= editing.list_keys_to_tell(request, record, draft)
-    asked_before = {question.key for question in engine.applicable_questions(form, current)}
+    asked_before = {
+        question.key for question in engine.applicable_questions(form, FormState(current))
+    }
     changes = []
     for question in _list_changed_questions(record_type, request, draft):
         if messages and question.key in told_keys:
@@ -119,7 +121,7 @@ def _list_changed_questions(
     record_type: RecordType[Any], request: Request, draft: Draft
 ) -> list[Question]:
     changed = editing.find_changes(request, record_type.get(request, draft.subject), draft)
-    applicable = engine.applicable_questions(record_type.editing.form, draft.answers)
+    applicable = engine.applicable_questions(record_type.editing.form, draft.state)
     return [question for question in applicable if question.key in changed]
 
 
@@ -142,8 +144,8 @@ def _describe_dropped(record_type: RecordType[Any], request: Request, draft: Dra
     that is only its question's default is no loss.
     """
     record = record_type.get(request, draft.subject)
-    old = record_type.read_answers(request, record)
-    new = {**old, **editing.find_changes(request, record, draft)}
+    old = FormState(record_type.read_answers(request, record))
+    new = old.updated(editing.find_changes(request, record, draft))
     dropped = []
     for question in record_type.editing.form.questions:
         answer = old.get(question.key, "")

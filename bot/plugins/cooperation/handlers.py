@@ -22,7 +22,7 @@ from bot.features.roadmap.views import item_table
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, MenuSection, NoticePart, Task
-from bot.framework.forms.draft import HIDDEN_KEY, Answers
+from bot.framework.forms.draft import Answers, FormState
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.menu import list_tabs
 from bot.framework.permissions import Permission
@@ -557,7 +557,7 @@ def hide_priority(request: Request) -> Answers:
     """Hide the question about a project's priority from all but staff."""
     if request.actor.is_organiser:
         return {}
-    return {HIDDEN_KEY: forms.PRIORITY}
+    return FormState().hiding(forms.PRIORITY)
 
 
 @routes.form(

@@ -18,7 +18,7 @@ from bot.features.minutes.callbacks import ShowAllMinutes
 from bot.framework.confirmation import Confirmation
 from bot.framework.dates import until_day
 from bot.framework.feature import Feature, MenuSection, merge_features
-from bot.framework.forms.draft import HIDDEN_KEY, Answers
+from bot.framework.forms.draft import Answers, FormState
 from bot.framework.forms.questions import YES, to_picked_id, yes_or_no
 from bot.framework.menu import list_tabs
 from bot.framework.messages import MessageKind
@@ -354,7 +354,7 @@ def prepare_upload(request: Request, document: Document) -> Answers:
     refuse_if_cancelled(document)
     if request.actor.is_organiser:
         return {}
-    return {HIDDEN_KEY: forms.SEND}
+    return FormState().hiding(forms.SEND)
 
 
 @routes.form(

@@ -152,7 +152,7 @@ def _check_answer(question: Question, request: Request, draft: Draft, answer: st
         answers={**draft.answers, key: stored_answer},
         initial_answers={**draft.initial_answers, key: stored_answer},
     )
-    if question.applies(draft.answers):
+    if question.applies(draft.state):
         draft = engine.jump_to_question(FORM, draft, key)
     label = text_keys.label_of(question)
     refusal = Refusal("record-changed-meanwhile", label=label, yours=display(question, answer))

@@ -9,10 +9,9 @@ from datetime import datetime, timedelta
 
 from bot.framework.forms import corrections, engine, reading
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
-from bot.framework.forms.draft import ADDED_KEY, LATE_KEY, Answers, Draft
+from bot.framework.forms.draft import Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import InputKind, ParseContext, Question, Widget
-from bot.framework.forms.questions import YES
 from bot.framework.forms.services import (
     handle_answer,
     handle_typed_navigation,
@@ -57,13 +56,13 @@ def is_late(request: Request, asked_at: datetime) -> bool:
 
 
 def mark_if_late(request: Request, draft: Draft) -> Draft:
-    """Return the stored draft as a message finds it: with `LATE_KEY` if the message `is_late`.
+    """Return the stored draft as a message finds it: marked if the message `is_late`.
 
     A marked draft is submitted only from its review. A screen that takes text without a form, such
     as a cell of the register, gets the same verdict as `FreeMessage.is_late`.
     """
     if draft.changed_at and is_late(request, draft.changed_at):
-        return replace(draft, answers={**draft.answers, LATE_KEY: YES})
+        return replace(draft, control=replace(draft.control, is_late=True))
     return draft
 
 
@@ -131,7 +130,7 @@ def tracking_answer(
         yield
     finally:
         if updated := request.store.drafts.find(request.actor.id, draft.form, draft.subject):
-            typed = _with_effect(typed, form, draft.answers, updated.answers)
+            typed = _with_effect(typed, form, draft.state, updated.state)
             index = len(reading.list_texts(draft.answers))
             if reading.list_texts(updated.answers)[index:]:
                 typed = replace(typed, step=reading.step_of(index), fingerprints=fingerprint(html))
@@ -140,14 +139,24 @@ def tracking_answer(
             typed_messages.save(request.actor.id, typed, request.now)
 
 
-def _with_effect(typed: TypedMessage, form: Form, before: Answers, after: Answers) -> TypedMessage:
-    """Add the answers that a message has set, apart from files; if none, that of its question."""
+def _with_effect(
+    typed: TypedMessage, form: Form, before: FormState, after: FormState
+) -> TypedMessage:
+    """Add what a message has set, apart from files; if nothing, the answer to its question."""
     file_keys = {question.key for question in form.questions if question.is_file_list}
     keys = [key for key in after.keys() - file_keys if after[key] != before.get(key)]
-    keys = keys or [typed.step]
+    given_control = after.control.without(before.control)
+    if not (keys or given_control.to_dict()):
+        keys = [typed.step]
     given = {key: after.get(key) for key in keys}
     earlier = {key: before.get(key) for key in [*keys, *(before.keys() - after.keys())]}
-    return replace(typed, given=given, earlier=earlier)
+    return replace(
+        typed,
+        given=given,
+        earlier=earlier,
+        given_control=given_control,
+        earlier_control=before.control.without(after.control),
+    )
 
 
 def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
@@ -279,7 +288,7 @@ def _find_text_to_continue(form: Form, draft: Draft) -> Question | None:
     current = engine.current_question(form, draft)
     if current and not current.is_file_list:
         return None
-    for question in engine.applicable_questions(form, draft.answers):
+    for question in engine.applicable_questions(form, draft.state):
         if question.input_kind is InputKind.FORMATTED:
             return question
     return None
@@ -291,7 +300,7 @@ def _continue_text(
     """Add a paragraph to a text; raise Refusal if that makes it too long."""
     text = draft.answers.get(question.key, "")
     text = question.parse(f"{text}\n\n{markup}".strip(), ParseContext({}, request.local_now))
-    draft = replace(draft, answers={**draft.answers, ADDED_KEY: sanitise_html(markup)})
+    draft = replace(draft, control=replace(draft.control, added=sanitise_html(markup)))
     draft = engine.jump_to_question(form, draft, question.key)
     return handle_answer(request, draft, text)
 
@@ -377,7 +386,7 @@ def _find_attachment_question(form: Form, draft: Draft) -> Question | None:
     """Return the question that collects files sent during the review or a text question."""
     current = engine.current_question(form, draft)
     if current is None or current.input_kind in {InputKind.TEXT, InputKind.FORMATTED}:
-        for question in engine.applicable_questions(form, draft.answers):
+        for question in engine.applicable_questions(form, draft.state):
             if question.is_review_only and question.input_kind is InputKind.FILE:
                 return question
     return None

@@ -89,9 +89,9 @@ class _Submission:
 
     def _questions(self) -> list[Question]:
         """Return the page's questions that apply to the present answers."""
-        answers = self.draft.answers
-        questions = fields.page_questions(self.route.form, answers)
-        return [question for question in questions if question.when(answers)]
+        state = self.draft.state
+        questions = fields.page_questions(self.route.form, state)
+        return [question for question in questions if question.when(state)]
 
     def _apply_field(self, question: Question) -> None:
         """Parse one field into the draft; raise Refusal if it is invalid."""
@@ -99,10 +99,10 @@ class _Submission:
         answers = self.draft.answers
         saved_text = fields.field_text(question, self.original, self.request.app.zone)
         text = self._posted_text(question, saved_text)
-        answers_with_text = dict(answers)
+        state = self.draft.state
         if text:
-            answers_with_text[key] = text
-        if not question.applies(answers_with_text):
+            state = state.updated({key: text})
+        if not question.applies(state):
             return
         if len(text) > question.text.max_page_chars and not question.is_picker:
             raise Refusal("text-too-long", limit=question.text.max_page_chars)
@@ -139,10 +139,10 @@ class _Submission:
 
     def _reveals_questions(self, key: str) -> bool:
         """Return whether some question applies only because of the answer with this key."""
-        answers = self.draft.answers
-        other_answers = merge(answers, {key: None})
+        state = self.draft.state
+        unanswered = state.updated({key: None})
         for question in self.route.form.questions:
-            if question.when(answers) and not question.when(other_answers):
+            if question.when(state) and not question.when(unanswered):
                 return True
         return False
 
@@ -258,7 +258,9 @@ class _Submission:
         return None
 
     def _context(self) -> ParseContext:
-        return ParseContext(self.draft.answers, self.request.local_now, is_whole_answer=True)
+        return ParseContext(
+            self.draft.answers, self.request.local_now, self.draft.control, is_whole_answer=True
+        )
 
     def _set(self, key: str, value: str | None) -> None:
         """Set an answer, or remove it with None."""

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.features.inbox import services as inbox
 from bot.framework.forms import engine, reading
-from bot.framework.forms.draft import Draft, merge
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.services import (
     get_resumable_draft,
     handle_answer,
@@ -106,11 +106,11 @@ def _answer_again(
     request: Request, typed: TypedMessage, draft: Draft, message: TextMessage
 ) -> Screen:
     """Take back the answers that the message gave, and answer its question with the new words."""
-    if any(draft.answers.get(key) != value for key, value in typed.given.items()):
+    if not typed.is_in_force(draft.state):
         raise Refusal("edit-replaced")
     draft = _reopen(request, draft, typed.step)
-    others = {key: value for key, value in draft.answers.items() if key not in typed.given}
-    draft = replace(draft, answers=merge({}, {**typed.earlier, **others}))
+    earlier = typed.take_back(draft.state)
+    draft = replace(draft, answers=earlier.answers, control=earlier.control)
     save_draft(request, draft)
     form = load_route(request, draft).form
     with form_input.tracking_answer(request, message, form, draft):

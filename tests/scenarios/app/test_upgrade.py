@@ -44,6 +44,7 @@ from bot.sandbox.demo import cluster as demo
 from storage.readonly import list_tables
 from storage.sql import RawConnection, to_micros
 from storage.store import Store
+from tests.scenarios.app.test_upgrade_of_drafts import CONTROL_KEYS
 from tests.support.labels import ru
 from tests.support.records.clients import open_chat
 from tests.support.releases.activity import (
@@ -85,6 +86,20 @@ async def upgraded(release: Path, tmp_path: Path) -> AsyncIterator[World]:
         yield world
 
 
+def count_rows(connection: RawConnection, query: str) -> Counter[tuple]:
+    """Leave out the entries that move out of answers; test_upgrade_of_drafts.py follows those."""
+    rows = connection.execute(query)
+    if query.endswith((" drafts", " typed_messages")):
+        return Counter(tuple(map(without_control_keys, row)) for row in rows)
+    return Counter(rows)
+
+
+def without_control_keys(value: object) -> object:
+    if not (isinstance(value, str) and value.startswith("{")):
+        return value
+    return tuple(entry for entry in json.loads(value).items() if entry[0] not in CONTROL_KEYS)
+
+
 @pytest.mark.essential
 async def test_upgrade_keeps_every_value_of_every_row(release: Path, tmp_path: Path):
     if is_made_before_1_3(release) or release.name == "1.3.0":
@@ -93,14 +108,14 @@ async def test_upgrade_keeps_every_value_of_every_row(release: Path, tmp_path: P
     with connect(settings) as old:
         queries = [select_present_columns(old, table) for table in list_tables(old)]
         queries = [query for query in queries if not query.endswith(" schema_version")]
-        before = {query: Counter(old.execute(query)) for query in queries}
+        before = {query: count_rows(old, query) for query in queries}
 
     database = await open_configured_database(settings)
     await database.close()
 
     with connect(settings) as new:
         for query, rows in before.items():
-            assert rows - Counter(new.execute(query)) == Counter(), query
+            assert rows - count_rows(new, query) == Counter(), query
 
 
 async def test_drafts_open_and_one_that_was_read_from_a_message_is_sent(

@@ -11,7 +11,7 @@ from unittest.mock import patch
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm, UnconfirmedError
 from bot.framework.forms import callbacks, engine, services
-from bot.framework.forms.draft import Draft
+from bot.framework.forms.draft import Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import InputKind, Question, Widget, always_ask
 from bot.framework.forms.questions import NO, YES
@@ -156,9 +156,10 @@ class BrowserUser:
                 options[field.key] = field.options
             if field.is_empty and field.options and widget is not Widget.SWITCH:
                 usual[field.key] = field.options[-1 if widget is Widget.CHECKBOXES else 0]
-        plans = plan_choices(form, {**usual, **draft.answers}, options, set(self.sent_keys))
+        state = FormState({**usual, **draft.answers}, draft.control)
+        plans = plan_choices(form, state, options, set(self.sent_keys))
         for key, texts in TYPED_CAUSES:
-            is_possible = next(iter(texts)) in list_asked_keys(form, draft.answers)
+            is_possible = next(iter(texts)) in list_asked_keys(form, draft.state)
             if is_possible and key in form.questions_by_key.keys() - self.sent_keys:
                 plans.append(texts)
         return plans
@@ -246,7 +247,7 @@ class BrowserUser:
                 choices[key] = field.ticked or NO
             elif field.ticked and field.is_visible and widget is not Widget.CHECKBOXES:
                 choices[key] = field.ticked
-        asked = list_asked_keys(form, {**draft.answers, **choices})
+        asked = list_asked_keys(form, draft.state.updated(choices))
         for key in asked - fields.keys():  # the next page asks for it, unless it is optional
             assert not form.questions_by_key[key].optional, f"after {choices}, {key} is never asked"
         asked &= fields.keys()

@@ -295,7 +295,7 @@ class ChatCrawler:
             self._take_changes()
             opening = self._send(role, forms.ResumeForm(draft.subject, draft.form), "ResumeForm")
             visits = [opening, *self._complete_form(opening)]
-        return [replace(visit, known=str(draft.answers)) for visit in visits]
+        return [replace(visit, known=str(draft.state)) for visit in visits]
 
     def _attempt(
         self, role: Role, action: Callback | Command, *, is_repeat: bool = False
@@ -354,7 +354,7 @@ class ChatCrawler:
             )
         elif form.is_edit and not draft.has_changes:
             typed = (
-                q for q in applicable_questions(form, draft.answers) if q.widget in _TEXT_WIDGETS
+                q for q in applicable_questions(form, draft.state) if q.widget in _TEXT_WIDGETS
             )
             if question is None and (edited := next(typed, None)):
                 return forms.EditAnswer(draft.version, edited.key)

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.framework.forms import engine, fields
-from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.draft import Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import ParseContext, Question, Widget
 from bot.lib.refusal import is_refused
@@ -76,7 +76,7 @@ def list_texts(form: Form, draft: Draft, question: Question, now: datetime) -> l
     texts = [text for text in candidates if text]
     if question.accepts_files:
         return texts
-    context = ParseContext(draft.answers, now, is_whole_answer=True)
+    context = ParseContext(draft.answers, now, draft.control, is_whole_answer=True)
 
     def is_accepted(text: str) -> bool:
         typed = fields.as_typed(question, text)
@@ -85,14 +85,14 @@ def list_texts(form: Form, draft: Draft, question: Question, now: datetime) -> l
     return list(filter(is_accepted, texts)) or texts
 
 
-def list_asked_keys(form: Form, answers: Answers) -> set[str]:
+def list_asked_keys(form: Form, state: FormState) -> set[str]:
     """Return the questions that belong among a page's fields, given these answers."""
-    questions = engine.applicable_questions(form, answers)
+    questions = engine.applicable_questions(form, state)
     return {each.key for each in questions if not fields.is_asked_apart(form, each)}
 
 
 def plan_choices(
-    form: Form, answers: Answers, options: Mapping[str, Sequence[str]], covered: set[str]
+    form: Form, state: FormState, options: Mapping[str, Sequence[str]], covered: set[str]
 ) -> list[dict[str, str]]:
     """Return sets of choices that between them bring up every question that choices can.
 
@@ -104,7 +104,7 @@ def plan_choices(
     seen = set()
     queue: list[dict[str, str]] = [{}]
     for choices in queue:  # grows: fewer choices are tried first
-        keys = frozenset(list_asked_keys(form, {**answers, **choices}))
+        keys = frozenset(list_asked_keys(form, state.updated(choices)))
         if keys in seen:
             continue
         seen.add(keys)

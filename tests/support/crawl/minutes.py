@@ -112,7 +112,7 @@ class MinutesCrawler(ChatCrawler):
         draft = opening.draft
         if not self._is_in_minutes(draft.form, draft.subject):
             return
-        for question in applicable_questions(self._app.forms[draft.form].form, draft.answers):
+        for question in applicable_questions(self._app.forms[draft.form].form, draft.state):
             self._edited_key = question.key
             with self._rolled_back():
                 asked = self._send(opening.role, forms.EditAnswer(draft.version, question.key), "")

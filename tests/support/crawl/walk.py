@@ -394,7 +394,7 @@ class Walk(ChatCrawler):
 
     def _list_jumps(self, draft: Draft) -> Iterator[Input]:
         """Yield the way to each question, also to those on a later page of the form's answers."""
-        for question in engine.applicable_questions(self._load_form(draft), draft.answers):
+        for question in engine.applicable_questions(self._load_form(draft), draft.state):
             if question.widget is not Widget.SWITCH:  # that button would flip it
                 jump = forms.EditAnswer(draft.version, question.key)
                 press = ButtonPress(encode_stamped(self._request(), jump), "")
@@ -404,7 +404,7 @@ class Walk(ChatCrawler):
         """Yield the form's page with one field changed or emptied."""
         form = self._load_form(draft)
         unchanged = FormPost(draft.form, draft.subject, draft.version, {}, {}, (), saves_only=False)
-        for question in fields.page_questions(form, draft.answers):
+        for question in fields.page_questions(form, draft.state):
             own_answer = draft.answers.get(question.key, "")
             posts = []
             if question.accepts_files:

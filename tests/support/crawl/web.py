@@ -174,7 +174,7 @@ class WebCrawler:
             send = SubmitForm(draft.version, draft.subject, draft.form)
             visits.append(await self._press(role, f"form {draft.form}", send))
         for visit in visits[1:]:
-            visit.known = str(draft.answers)
+            visit.known = str(draft.state)
         return visits
 
     def _choose_objects(self, route: Route) -> Iterator[Visit]:

@@ -16,7 +16,7 @@ from bot.framework import acting
 from bot.framework.callbacks import Callback, StartLongJob
 from bot.framework.confirmation import Confirm
 from bot.framework.forms import callbacks as forms
-from bot.framework.forms.draft import HIDDEN_KEY, Draft
+from bot.framework.forms.draft import Draft
 from bot.framework.forms.engine import current_question
 from bot.framework.forms.fields import as_typed, is_asked_apart
 from bot.framework.forms.question_types import InputKind, Question, Widget
@@ -135,7 +135,7 @@ class Client(ABC):
         if draft:
             form = self.world.app.context.forms[draft.form].form
             only_edited = plan.keys() - form.questions_by_key.keys()
-            hidden = {*draft.answers.get(HIDDEN_KEY, "").split(), *only_edited}
+            hidden = {*draft.control.hidden, *only_edited}
         await self.fill({key: sample for key, sample in plan.items() if key not in hidden})
         await self.submit()
 

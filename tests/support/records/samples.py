@@ -11,7 +11,7 @@ from bot.features.ballots import election_form
 from bot.features.ballots import forms as ballot_forms
 from bot.features.meetings.keys import REPLY_BY
 from bot.framework.feature import Route
-from bot.framework.forms.draft import Answers
+from bot.framework.forms.draft import Answers, FormState
 from bot.framework.forms.fields import as_typed, find_condition
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import InputKind, ParseContext, Question, Widget
@@ -140,7 +140,9 @@ def _list_candidates(request: Request, question: Question, answers: Answers) -> 
 def _list_choices(question: Question, answers: Answers) -> list[str]:
     if question.key == ballot_forms.KIND:  # the others are polls, or are saved as one of these
         return ["motion", "choice"]
-    choices = [choice for choice in question.choices if question.choices.offers(choice, answers)]
+    choices = [
+        choice for choice in question.choices if question.choices.offers(choice, FormState(answers))
+    ]
     # No sample could join a body, as all are members. An election of people is saved as a choice.
     if question.key in {election_form.EFFECT, ballot_forms.ELECTS}:
         choices.reverse()
@@ -180,7 +182,7 @@ def plan_answers(
     planned = {}
     answers = look_up_facts(request, form)
     for question in form.questions:
-        if not question.when(answers):
+        if not question.when(FormState(answers)):
             continue
         has_text = bool(given) or any(SAMPLE_WORD in each.value for each in planned.values())
         is_first = not planned or (question.widget is Widget.TEXTAREA and not has_text)
@@ -196,7 +198,8 @@ def plan_answers(
 def plan_choices_for(form: Form, question: Question, answers: Answers) -> dict[str, Sample]:
     """Return the earlier choice, if any, without which a question would not be asked."""
     one_page = replace(form, is_edit=True)  # on which every question is a field
-    condition = {} if question.when(answers) else find_condition(one_page, question, answers)
+    state = FormState(answers)
+    condition = {} if question.when(state) else find_condition(one_page, question, state)
     return {key: Sample(choices[0], choices[0]) for key, choices in condition.items()}
 
 
@@ -207,6 +210,8 @@ def plan_edit(
     planned = dict(changes)
     for question in form.questions:
         answers = {**current, **{key: sample.value for key, sample in planned.items()}}
-        if question.when(answers) and not (question.when(current) or question.optional):
+        if question.when(FormState(answers)) and not (
+            question.when(FormState(current)) or question.optional
+        ):
             planned.setdefault(question.key, list_samples(request, question, answers)[0])
     return planned

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.framework.forms import text_keys
+from bot.framework.forms.draft import FormState
 from bot.framework.forms.engine import parse_answers
 from bot.framework.forms.question_types import ParseContext, Question, Widget
 from bot.lib.refusal import Refusal
@@ -56,7 +57,7 @@ def list_typed_questions() -> Iterator[tuple[str, Question]]:
     for route in ALL_FEATURES.forms:
         for question in route.form.questions:
             if question.widget not in {Widget.RADIO, Widget.SWITCH, Widget.CHECKBOXES}:
-                yield text_keys.prompt_key(route.form, question, {}), question
+                yield text_keys.prompt_key(route.form, question, FormState()), question
 
 
 def find_refusal(question: Question, text: str, now: datetime, **answers: str) -> Refusal | None:

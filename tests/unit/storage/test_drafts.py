@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.framework.forms.draft import Draft
+from bot.framework.forms.draft import Control, Draft, FormState, Replacement
 from bot.framework.forms.engine import REVIEW_STEP
 from tests.support.database import NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
@@ -142,3 +142,14 @@ async def test_drafts_are_listed_most_recently_saved_first(drafts_db: DatabaseHa
 async def test_draft_requires_an_existing_person(drafts_db: DatabaseHarness):
     with pytest.raises(INTEGRITY_ERRORS, match=r"(?i)foreign key"):
         await save_draft(drafts_db, APPLICATION_DRAFT, person_id=404)
+
+
+async def test_control_is_stored_apart_from_the_answers(drafts_db: DatabaseHarness):
+    initial = Control(hidden=frozenset({"kpp", "ogrn"}), preset="7")
+    waiting = Replacement(FormState({"inn": "1"}, initial), "inbox_item:3")
+    control = replace(initial, typed_day=NOW.date(), is_late=True, warned=5, waiting=waiting)
+    draft = replace(APPLICATION_DRAFT, control=control, initial_control=initial)
+
+    await save_draft(drafts_db, draft)
+
+    assert await find_open_draft(drafts_db) == draft

@@ -53,7 +53,7 @@ from bot.features.meetings.hall.selection import Selection, save_selection
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.framework.confirmation import Confirmation, UnconfirmedError
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.draft import Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.engine import answers_to_submit
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Widget
@@ -164,7 +164,7 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
     return show_new(request, request.store.ballots.add(motion))
 
 
-def start_ballot(request: Request, agenda_item: AgendaItem) -> Answers:
+def start_ballot(request: Request, agenda_item: AgendaItem) -> FormState:
     meeting = services.get_meeting(request, agenda_item)
     return hall_form.initial_answers(request, meeting, agenda_item)
 
@@ -191,8 +191,8 @@ def _read_ballot(request: Request, item: AgendaItem, answers: Answers) -> Ballot
     return forms.from_answers(request, answers, blank)
 
 
-def review_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Review:
-    answers = answers_to_submit(BALLOT_FORM, answers)
+def review_ballot(request: Request, agenda_item: AgendaItem, draft: Draft) -> Review:
+    answers = answers_to_submit(BALLOT_FORM, draft.state)
     ballot = _read_ballot(request, agenda_item, answers)
     return review_for_item(request, agenda_item, ballot, answers)
 

@@ -17,7 +17,7 @@ from bot.features.meetings.hall import rules
 from bot.features.meetings.hall.handlers import open_for_totals, show_hands, show_result
 from bot.features.meetings.hall.state import Hall, load_hall
 from bot.features.meetings.hall.views import name_marks
-from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft
+from bot.framework.forms.draft import Answers, Draft, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import ParseContext, Question, Suggestions, Widget
 from bot.framework.forms.questions import in_user_language, text_question
@@ -97,7 +97,7 @@ def start_count(request: Request, ballot: Ballot) -> Answers:
             legend.append(Text.of("paper-so-far", totals=totals))
     answers[LEGEND] = in_user_language(request, Text.of("lines", lines=tuple(legend)))
     if not ballot.is_on_paper:
-        answers[HIDDEN_KEY] = f"{ISSUED} {INVALID}"
+        return FormState(answers).hiding(ISSUED, INVALID)
     return answers
 
 

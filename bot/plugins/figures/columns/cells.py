@@ -8,9 +8,9 @@ from bot.features.people.callbacks import ShowDirectory
 from bot.features.people.models import Organisation
 from bot.features.people.organisations.handlers import ORGANISATION
 from bot.framework.feature import Feature, FreeMessage
-from bot.framework.forms.draft import LATE_KEY, Answers
+from bot.framework.forms.draft import Answers, Control, FormState
 from bot.framework.forms.question_types import Widget
-from bot.framework.forms.questions import YES, single_question_form
+from bot.framework.forms.questions import single_question_form
 from bot.framework.forms.reviews import Review
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback
@@ -109,7 +109,7 @@ def take_typed_value(request: Request, edit: EditCell, message: FreeMessage) -> 
         return replace(response.prepend(refusal_text(refusal)), is_refusal=True)
     if message.is_late:
         subject = pack_callback(ReviewCell(*edit.key))
-        answers = {"text": strip_html(message.content.html), LATE_KEY: YES}
+        answers = FormState({"text": strip_html(message.content.html)}, Control(is_late=True))
         return open_form_with_defaults(request, _LATE_VALUE_FORM, subject, answers)
     return _save(request, column, organisation, edit, value)
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.framework.forms import questions
-from bot.framework.forms.draft import Answers, list_hidden_keys
+from bot.framework.forms.draft import Answers, FormState
 from bot.framework.forms.form import Form
 from bot.framework.forms.question_types import Choices
 from bot.framework.screen import Text
@@ -33,9 +33,9 @@ _CONTENTS = {
 """(the kind, whether it is by year) for each answer to CONTENT."""
 
 
-def _holds_numbers(answers: Answers) -> bool:
+def _holds_numbers(answers: FormState) -> bool:
     """Where the kind can no longer be changed, the record type hides what does not apply."""
-    if CONTENT in list_hidden_keys(answers):
+    if answers.is_hidden(CONTENT):
         return True
     return answers.get(CONTENT) in {"number", "number-by-year"}
 

@@ -13,7 +13,12 @@ from bot.features.assembly.callbacks import CallMeeting
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.framework.forms import engine, questions
 from bot.framework.forms.callbacks import ResumeForm, StepBack, SubmitForm
-from bot.framework.forms.draft import HIDDEN_KEY, Answers, Draft, list_hidden_keys
+from bot.framework.forms.draft import (
+    Answers,
+    Control,
+    Draft,
+    FormState,
+)
 from bot.framework.forms.engine import REVIEW_STEP
 from bot.framework.forms.question_types import Question
 from bot.framework.request import Request
@@ -153,12 +158,17 @@ def without_questions(draft: Draft, keys: Collection[str]) -> Draft:
     """Return the draft as a form without these questions would have saved it."""
 
     def strip(answers: Answers) -> Answers:
-        kept = {key: value for key, value in answers.items() if key not in keys}
-        hidden = [key for key in list_hidden_keys(answers) if key not in keys]
-        return {**kept, HIDDEN_KEY: " ".join(hidden)}
+        return {key: value for key, value in answers.items() if key not in keys}
+
+    def reveal(control: Control) -> Control:
+        return replace(control, hidden=control.hidden.difference(keys))
 
     return replace(
-        draft, answers=strip(draft.answers), initial_answers=strip(draft.initial_answers)
+        draft,
+        answers=strip(draft.answers),
+        initial_answers=strip(draft.initial_answers),
+        control=reveal(draft.control),
+        initial_control=reveal(draft.initial_control),
     )
 
 
@@ -180,24 +190,19 @@ async def test_edit_that_knew_no_question_gets_the_records_values(world: World):
 
     resumed = await chat.find_draft()
     assert not resumed.has_changes
-    assert without_hidden(resumed.answers) == without_hidden(opened.answers)
-    assert {*list_hidden_keys(resumed.answers)} == {*list_hidden_keys(opened.answers)}
-
-
-def without_hidden(answers: Answers) -> Answers:
-    return {key: value for key, value in answers.items() if key != HIDDEN_KEY}
+    assert resumed.state == opened.state
 
 
 def test_draft_of_every_form_gets_any_one_question_that_it_lacks():
     for route in ALL_FEATURES.forms:
         form = route.form
         complete = {question.key: "" for question in form.questions} | form.defaults
-        for question in engine.applicable_questions(form, complete):
+        for question in engine.applicable_questions(form, FormState(complete)):
             draft = Draft(form.name, 0, REVIEW_STEP, complete, initial_answers=form.defaults)
             draft = without_questions(draft, [question.key])
 
             assert engine.lacks_initial_answers(form, draft)
-            draft = engine.add_initial_answers(form, draft, form.defaults)
+            draft = engine.add_initial_answers(form, draft, FormState(form.defaults))
             draft = engine.repair_step(form, draft)
 
             assert draft.answers.get(question.key) == question.default

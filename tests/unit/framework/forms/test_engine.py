@@ -182,13 +182,13 @@ def test_answer_to_an_inapplicable_question_is_not_submitted():
     review = draft_with(room="Большая", guest="Иван", remark="", until="2026-12-31")
     changed = enter_text(jump_to_question(FORM, review, "room"), "hall")
 
-    assert [q.key for q in applicable_questions(FORM, changed.answers)] == [
+    assert [q.key for q in applicable_questions(FORM, changed.state)] == [
         "room",
         "guest",
         "remark",
     ]
     assert changed.step == REVIEW_STEP
-    assert answers_to_submit(FORM, changed.answers) == {
+    assert answers_to_submit(FORM, changed.state) == {
         "room": "hall",
         "guest": "Иван",
         "remark": "",
@@ -242,4 +242,4 @@ def test_question_with_a_default_is_asked_only_from_the_review():
     assert step_back(form, draft).step == "title"
     edited = apply_answer(form, jump_to_question(form, draft, "files"), "document:1", now=NOW)
     assert edited.step == REVIEW_STEP
-    assert answers_to_submit(form, edited.answers) == {"title": "Собрание", "files": "document:1"}
+    assert answers_to_submit(form, edited.state) == {"title": "Собрание", "files": "document:1"}

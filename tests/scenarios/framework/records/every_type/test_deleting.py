@@ -10,6 +10,7 @@ import pytest
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirm
 from bot.framework.forms.callbacks import StepCallback
+from bot.framework.forms.draft import FormState
 from bot.framework.forms.question_types import InputKind
 from bot.framework.records.callbacks import (
     EditRecord,
@@ -158,7 +159,9 @@ async def test_deleting_recalls_every_copy_and_file(
     answers = await author.read_answers(record_type, record_id)
     questions = [q for q in record_type.editing.form.questions if q.key not in FIXED_FIELDS]
     names = [
-        answers[q.key] for q in questions if q.input_kind is InputKind.FILE and q.when(answers)
+        answers[q.key]
+        for q in questions
+        if q.input_kind is InputKind.FILE and q.when(FormState(answers))
     ]
     buttons = await explore(author, record_type, Subject(record_type.name, record_id))
     downloads = [button for button in buttons if isinstance(button, GetStoredFile)]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.framework.forms.draft import FormState
 from bot.framework.forms.question_types import Question
 from bot.framework.records.callbacks import (
     ShowHistory,
@@ -59,7 +60,9 @@ async def test_field_of_the_create_form_can_be_edited(
     after = await author.read_answers(record_type, record_id)
     assert after[key] == new.value, f"{key} was not saved: see the form's mapping and the query."
     dependent = {
-        q.key for q in record_type.editing.form.questions if q.when(before) != q.when(after)
+        q.key
+        for q in record_type.editing.form.questions
+        if q.when(FormState(before)) != q.when(FormState(after))
     }
     if key == "meeting_start":  # a meeting's own reply date moves with it
         dependent.add("meeting_reply_by")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.framework.forms.draft import FormState
 from bot.framework.forms.question_types import Question
 from bot.framework.records.declaration import RecordType
 from tests.support.labels import ru
@@ -37,7 +38,10 @@ async def test_edits_of_different_fields_both_survive(
     others = [
         q
         for q in record_type.editing.form.questions
-        if q.key in before and q is not question and q.when({}) and q.key not in GOVERNING_FIELDS
+        if q.key in before
+        and q is not question
+        and q.when(FormState())
+        and q.key not in GOVERNING_FIELDS
     ]
     if question.key not in before or not others:
         pytest.skip("There are no two fields to edit.")
