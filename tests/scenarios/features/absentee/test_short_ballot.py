@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Mapping
 from email.message import EmailMessage
 from pathlib import Path
 from typing import Any
@@ -13,8 +13,10 @@ from lxml import html
 
 from bot.features.absentee import services
 from bot.features.assembly.ballot_words import LEGAL_FORM_TITLES
+from bot.features.assembly.callbacks import CastVote, NextRound
 from bot.features.assembly.models import (
     LEGAL_FORM_KEYS,
+    AbsenteeVote,
     Ballot,
     BallotKind,
     BallotSubjectKind,
@@ -25,17 +27,26 @@ from bot.features.ballots.legal_form import find_option
 from bot.features.ballots.options_panel import takes_one_press
 from bot.features.ballots.sending_to_phones import send_ballot
 from bot.framework.records import copies
+from bot.framework.records.callbacks import RemindByHand
 from bot.framework.request import Request
 from bot.lib.address import telegram_address
 from bot.sandbox.telegram.text import plain_spaces
 from tests.support.labels import en, ru
 from tests.support.steps import assembly
-from tests.support.steps.absentee import QUESTION, reach_deadline, send_vote
+from tests.support.steps.absentee import (
+    QUESTION,
+    latest_vote,
+    reach_deadline,
+    send_vote,
+    start_vote,
+)
+from tests.support.steps.callbacks import press
 from tests.support.steps.emails import EmailWorld, email_links, link_email, open_email_world
 from tests.support.steps.people import as_organiser
+from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import open_card
-from tests.support.users import participant
+from tests.support.users import ORGANISER, participant
 from tests.support.web_client import WebClient, WebSite, telegram_user_browser
 
 MAX_WORDS = 60
@@ -196,12 +207,60 @@ async def test_ballot_is_short_in_every_channel_and_language(
         shown = await read_everywhere(cluster, ballot, say)
         assert say("roll-first") in shown["notice"]
         assert say("roll-first") in shown["email"]
-        for where, text in shown.items():
-            assert QUESTION in text, where
-            words = list_bots_words(text)
-            if len(words) > MAX_WORDS:
-                too_long.append(f"{where}, {len(words)}: {' '.join(words)}")
+        too_long += list_too_long(shown)
     assert not too_long, "\n".join(too_long)
+
+
+def list_too_long(shown: Mapping[str, str]) -> list[str]:
+    too_long = []
+    for where, text in shown.items():
+        assert QUESTION in text, where
+        words = list_bots_words(text)
+        if len(words) > MAX_WORDS:
+            too_long.append(f"{where}, {len(words)}: {' '.join(words)}")
+    return too_long
+
+
+async def send_choice(world: EmailWorld) -> AbsenteeVote:
+    return await send_vote(world, fields={ru("label-ballot_options"): "\n".join(CITIES)})
+
+
+async def test_reminder_is_short(cluster: EmailWorld) -> None:
+    vote = await send_choice(cluster)
+    await wait(cluster, days=1)
+    await press(cluster, ORGANISER, RemindByHand(vote.id, "absentee_vote"))
+    await wait(cluster)
+
+    for say in (ru, en):
+        _notice, reminder = cluster.mail.emails_to(EMAIL_READERS[say])
+        shown = {"chat": cluster.unfolded(CHAT_READERS[say]), "email": read_email(reminder)}
+        assert not list_too_long(shown)
+
+
+async def test_list_of_questions_is_short(cluster: EmailWorld) -> None:
+    ballot = await send(cluster, "election", Procedure.SECRET, "several")
+
+    for reader in CHAT_READERS.values():
+        browser = await telegram_user_browser(cluster, reader)
+        await browser.opens(f"/absentee-votes/{ballot.meeting_id}")
+        assert not list_too_long({"page": read_page(browser)})
+
+
+async def test_second_round_is_short(cluster: EmailWorld) -> None:
+    vote = await send_choice(cluster)
+    [first] = vote.ballots
+    omsk, tomsk, _berdsk = first.option_keys
+    choices = {ANNA: omsk, BORIS: omsk, VERA: tomsk, GLEB: tomsk}
+    await cluster.all_trigger({who: CastVote(first.id, 0, 0, key) for who, key in choices.items()})
+    await reach_deadline(cluster, vote)
+    await press(cluster, ORGANISER, NextRound(first.id))
+    await start_vote(cluster)
+    await wait(cluster)
+    [second] = (await latest_vote(cluster)).ballots
+
+    assert second.previous_id == first.id
+    for say in (ru, en):
+        assert not list_too_long(await read_everywhere(cluster, second, say))
 
 
 @pytest.mark.parametrize(
