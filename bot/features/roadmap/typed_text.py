@@ -52,12 +52,23 @@ def offer_to_mark(request: Request, inbox_item: InboxItem) -> Screen:
         return screen()
     choose = Button(Text("shortcut-milestone"), ChooseReachedAfterMessage(inbox_item.id))
     buttons = [choose.as_rare()]
-    milestones = select_open(request.store.action_items.list_milestones())
-    if item := rules.find_resembled(html_to_text_with_urls(inbox_item.html), milestones):
+    if item := _find_reported(request, html_to_text_with_urls(inbox_item.html)):
         label = Text.of("roadmap-mark-this", text=shorten_line(item.text, _MAX_TITLE_CHARS))
         mark = MarkReachedAfterMessage(inbox_item.id, item.id)
         buttons.append(Button(label, mark, row=_ROW_BELOW_THE_JOBS))
     return screen(buttons=buttons)
+
+
+def _find_reported(request: Request, words: str) -> ActionItem | None:
+    """Return the open milestone that her words resemble, unless they may tell of a plan."""
+    milestones = select_open(request.store.action_items.list_milestones())
+    item = rules.find_resembled(words, milestones)
+    if item is None:
+        return None
+    dates = list_dates(to_sentences(words.splitlines()))
+    if dates and _read_only_day(dates, ParseContext({}, request.local_now)) is None:
+        return None
+    return item
 
 
 @routes.page(ChooseReachedAfterMessage, authorise=check_own_message)
@@ -103,12 +114,12 @@ def open_result(
 
 
 def _read_only_day(dates: Sequence[DateWords], context: ParseContext) -> str | None:
-    """Return the day of a message that has one date: not a deadline, denied, or still to come."""
+    """Return the day of a message that has one date, which is past and plainly stated."""
     if len(dates) != 1:
         return None
     [only] = dates
     is_deadline = only.is_limit or says(rf"^(?:{NOT_LATER_THAN})\b", only.text)
-    if "date" not in only.tokens or is_deadline or only.is_denied:
+    if "date" not in only.tokens or only.has_hour or is_deadline or only.is_denied:
         return None
     try:
         day = forms.DONE_ON_QUESTION.parse(only.text, context)

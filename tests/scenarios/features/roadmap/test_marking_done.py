@@ -158,6 +158,9 @@ async def test_the_milestone_that_her_words_resemble_is_offered_in_view(planned:
     await planned.says(ORGANISER, "Выставка переносится")
     usual_labels = planned.labels(ORGANISER)
     assert offer not in usual_labels
+    for plan in ("Обсудим каталог 20 марта", "Обсудим каталог сегодня в 15:00"):
+        await planned.says(ORGANISER, plan)
+        assert planned.labels(ORGANISER) == usual_labels
 
     await planned.says(ORGANISER, "Напечатали 300 каталогов")
     assert [label for label in planned.labels(ORGANISER) if label != offer] == usual_labels
