@@ -95,7 +95,8 @@ def open_result(
 ) -> Screen:
     """Open the form with her words as the result, and their day. A doubtful day is asked."""
     form = forms.RESULT_FORM if callback.form_subject else forms.REACHED_FORM
-    context = ParseContext({}, request.local_now)
+    # "Yesterday" counts from the day on which the message was written, also in a forward.
+    context = ParseContext({}, inbox_item.written_at.astimezone(request.app.zone))
     words = html_to_text_with_urls(inbox_item.html)
     answers = {}
     if words and not says(rf"^{ORDER_TO_MARK}\b", words):
@@ -125,7 +126,8 @@ def _read_only_day(dates: Sequence[DateWords], context: ParseContext) -> str | N
         day = forms.DONE_ON_QUESTION.parse(only.text, context)
     except Refusal:
         return None
-    # "20 March", written on 2 March, is read as last year's.
+    # A coming day without a year is parsed as last year's: "20 March", written on 2 March.
+    # The limit of age leaves such a day to be asked.
     is_recent = context.today - date.fromisoformat(day) <= _MAX_AGE_OF_READ_DAY
     return day if is_recent else None
 

@@ -199,6 +199,15 @@ async def test_a_doubtful_day_in_her_message_is_asked(planned: World, words: str
     assert ru("action-yesterday") in planned.labels(ORGANISER)
 
 
+async def test_yesterday_in_a_forward_counts_from_the_day_it_was_written(planned: World) -> None:
+    await planned.says(ORGANISER, "/menu")
+    three_days = 3 * 24 * 60 * 60
+    planned.telegram.say_forwarded(ORGANISER, "Вчера напечатали каталоги", "Типография", three_days)
+    await planned.settle()
+    await planned.presses(ORGANISER, ru("roadmap-mark-this", text="Каталог"))
+    assert ru("action-done-that-day", day="26 февраля") in planned.labels(ORGANISER)
+
+
 async def test_an_order_to_the_bot_does_not_become_the_result(planned: World) -> None:
     await planned.says(ORGANISER, "/menu")
     await planned.says(ORGANISER, "Отметь, что каталог издан")
