@@ -282,19 +282,19 @@ class VoteRepository(Repository):
         secret_choices = self._load_secret_choices(ballot.id) if ballot.is_secret else {}
         return StoredBox(roll_rows, vote_rows, secret_choices)
 
-    def load_part(self, ballot_id: int, ids: Collection[int], person_id: int = 0) -> BallotBox:
-        """Return a box with only these organisations, and the other votes that a person cast.
+    def load_part(self, ballot_id: int, ids: Collection[int], *person_ids: int) -> BallotBox:
+        """Return a box with only these organisations, and the other votes that these people cast.
 
         That is enough to check a new vote. Never count such a box: most votes are missing from it.
         """
-        arguments = (ballot_id, json.dumps(list(ids)), person_id)
+        arguments = (ballot_id, json.dumps(list(ids)), json.dumps(person_ids))
         load = partial(self._load_part, *arguments)
         return self._sql.load_once(("part of a box", *arguments), load)
 
-    def _load_part(self, ballot_id: int, encoded_ids: str, person_id: int) -> BallotBox:
+    def _load_part(self, ballot_id: int, encoded_ids: str, person_ids: str) -> BallotBox:
         params = {"ballot_id": ballot_id, "ids": encoded_ids}
         roll = self._sql.list_by_name("list_part_of_ballot_roll", _to_roll_entry, **params)
-        votes = self._sql.list_of("list_part_of_votes", Vote, person_id=person_id, **params)
+        votes = self._sql.list_of("list_part_of_votes", Vote, person_ids=person_ids, **params)
         return BallotBox(tuple(roll), {vote.organisation_id: vote for vote in votes})
 
     def load_totals(self, ballot_ids: Collection[int]) -> dict[int, VoteTotals]:
@@ -437,13 +437,14 @@ class VoteRepository(Repository):
         rows = self._sql.all("list_voter_names", ballot_id=ballot_id, ids=json.dumps(list(ids)))
         return {row["organisation_id"]: row["name"] for row in rows}
 
-    def list_restricted_listings(self, ballot_ids: Iterable[int]) -> list[tuple[int, int]]:
-        """Return (ballot id, listing id) for each vote that staff or a late representative has."""
-        rows = self._sql.all("list_restricted_listings", ids=json.dumps(list(ballot_ids)))
-        return [(row["ballot_id"], row["listing_id"]) for row in rows]
+    def list_restricted_listings(self, ballot_ids: Iterable[int]) -> dict[int, list[int]]:
+        """Return the ids of the listings of staff and of late representatives, by ballot id."""
+        by_ballot: dict[int, list[int]] = {}
+        for row in self._sql.all("list_restricted_listings", ids=json.dumps(list(ballot_ids))):
+            by_ballot.setdefault(row["ballot_id"], []).append(row["listing_id"])
+        return by_ballot
 
     def has_been_organiser(self, person_id: int, *, since: datetime) -> bool:
-        def load() -> object:
-            return self._sql.value("has_been_organiser_since", person_id=person_id, at=since)
-
-        return bool(self._sql.load_once(("has been organiser", person_id, since), load))
+        load = partial(self._sql.all, "list_organisers_since", at=since)
+        rows = self._sql.load_once(("organisers since", since), load)
+        return any(person_id in (row["id"], row["merged_into_id"]) for row in rows)

@@ -81,6 +81,10 @@ class ListingRepository(Repository):
     def get(self, listing_id: int) -> Listing:
         return self._sql.get("find_listing", _listing_from_row, "listing-is-over", id=listing_id)
 
+    def list_among(self, listing_ids: Collection[int]) -> list[Listing]:
+        ids = json.dumps(list(listing_ids))
+        return self._sql.list_of("list_listings_among", _listing_from_row, ids=ids)
+
     def list_for(self, organisation_id: int) -> list[Listing]:
         """Return the main representative, then the others, then contacts, each oldest first."""
         return self._sql.list_of("list_listings", _listing_from_row, id=organisation_id)

@@ -222,10 +222,10 @@ WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT
 SELECT * FROM votes WHERE ballot_id = :ballot_id ORDER BY organisation_id;
 
 -- name: list_part_of_votes
--- List a ballot's votes of the organisations in the JSON array :ids, and the votes that a person cast in it.
+-- List a ballot's votes of the organisations in the JSON array :ids, and those that the people in :person_ids cast in it.
 SELECT * FROM votes WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 UNION ALL
-SELECT * FROM votes WHERE person_id = :person_id AND ballot_id = :ballot_id;
+SELECT * FROM votes WHERE person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:person_ids)) AND ballot_id = :ballot_id;
 
 -- name: list_voter_names
 -- List who pressed or entered the votes of the organisations in the JSON array :ids.
@@ -262,13 +262,11 @@ SELECT choices FROM secret_votes WHERE ballot_id = :ballot_id;
 -- Full scan: one row per secret ballot, a few a year.
 SELECT ballot_id, choices FROM secret_votes ORDER BY ballot_id;
 
--- name: has_been_organiser_since$
--- Return whether a person, or a record that was joined to them, is an organiser or was one at any time since :at.
+-- name: list_organisers_since
+-- List who is an organiser or was one at any time since :at, with the person to whom that record was joined.
 -- Full scan: a cluster has had few organisers.
-SELECT EXISTS (
-    SELECT 1 FROM organisers g CROSS JOIN people p
-    WHERE p.id = g.person_id AND :person_id IN (p.id, p.merged_into_id) AND (g.ended_at IS NULL OR g.ended_at >= :at)
-);
+SELECT p.id, p.merged_into_id FROM organisers g CROSS JOIN people p
+WHERE p.id = g.person_id AND (g.ended_at IS NULL OR g.ended_at >= :at);
 
 -- name: list_restricted_listings
 -- List the representatives on the rolls of these ballots who have been organisers, or were listed for a voter after an opening.

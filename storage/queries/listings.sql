@@ -51,6 +51,10 @@ UPDATE listings SET ended_at = :at, phone = NULL, unconfirmed_email = NULL, powe
 -- Find a listing, unless it has ended.
 SELECT * FROM current_listings WHERE id = :id;
 
+-- name: list_listings_among
+-- List those of the listings in the JSON array :ids that have not ended.
+SELECT * FROM current_listings WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
+
 -- name: list_listings
 -- List an organisation's present listings: the main representative, the other representatives, then contacts.
 SELECT * FROM current_listings WHERE organisation_id = :id ORDER BY role <> 'main', role = 'contact', id;
