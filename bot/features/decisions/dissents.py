@@ -293,7 +293,7 @@ def save_dissent(
     return show_ballot(request, ballot).prepend(Text("dissent-saved"))
 
 
-@routes.button(WithdrawDissent, refresh=show_ballot, acting=_ON_ROLL)
+@routes.button(WithdrawDissent, refresh=show_ballot, acting=_ON_ROLL, rests_on=_list_dissent)
 def withdraw_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
     _withdraw(request, ballot, acting_for.organisation_id)
     return show_ballot(request, ballot).prepend(Text("dissent-withdrawn"))
@@ -334,7 +334,12 @@ def save_item_dissent(
     return show_minutes(request, agenda_item).prepend(Text("dissent-saved"))
 
 
-@routes.button(callbacks.WithdrawItemDissent, refresh=show_minutes, acting=_ON_MEETING_ROLL)
+@routes.button(
+    callbacks.WithdrawItemDissent,
+    refresh=show_minutes,
+    acting=_ON_MEETING_ROLL,
+    rests_on=_list_dissent,
+)
 def withdraw_item_dissent(
     request: Request, agenda_item: AgendaItem, acting_for: ActingFor
 ) -> Screen:

@@ -10,7 +10,7 @@ from bot.features.decisions.callbacks import WithdrawDissent
 from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps import assembly
-from tests.support.steps.callbacks import press
+from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import open_card, open_details, open_remote_ballot
 from tests.support.web_client import telegram_user_browser
@@ -166,6 +166,18 @@ async def test_the_author_is_told_when_a_colleague_withdraws_a_dissent(cluster):
     await cluster.presses(603, ru("dissent-withdraw-nth", count=1))
 
     assert ru("dissent-withdrawn-by-colleague") in cluster.screen(503)
+
+
+async def test_an_old_button_does_not_withdraw_words_that_a_colleague_has_written_since(cluster):
+    await add_representative(cluster, 3, 603)
+    ballot = await open_remote_ballot(cluster)
+    await dissent(cluster, 503, ballot)
+    withdraw = await cluster.button_data(503, WithdrawDissent(ballot.id, 3))
+    await dissent(cluster, 603, ballot, "Смета не приложена")
+
+    await dispatch_callbacks(cluster, 503, [withdraw])
+
+    assert await cluster.rows("SELECT text FROM dissents") == [("Смета не приложена",)]
 
 
 async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_dissent(cluster):
