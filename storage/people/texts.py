@@ -128,9 +128,9 @@ class TextRepository(Repository):
         last_id: int | None = self._sql.value("find_last_erasure_finding")
         return last_id
 
-    def delete_findings(self, last_id: int) -> None:
-        """Delete the findings up to this one. Those of a later erasure stay."""
-        self._sql.change("delete_erasure_findings", last_id=last_id)
+    def delete_findings(self, last_id: int) -> bool:
+        """Delete the findings up to this one, and return whether there were any."""
+        return self._sql.change("delete_erasure_findings", last_id=last_id) > 0
 
 
 def _read_texts(table: str, row: Any, own_columns: Mapping[int, Any]) -> Iterator[StoredText]:  # noqa: ANN401 - a database row

@@ -136,7 +136,10 @@ def mark_in_ballot_hall(request: Request, ballot: Ballot, voter: int, is_ticked:
     meeting = services.get_meeting(request, ballot)
     ballots.check_is_unfinished(ballot)
     _check_came(_list_came(request, meeting, ballot), voter)
-    erases_hand = not is_ticked and voter in request.store.votes.load_box(ballot).votes
+    box = request.store.votes.load_part(ballot.id, [voter])
+    if box.get_voter(voter).is_present == bool(is_ticked):
+        return show_ballot_hall(request, ballot)
+    erases_hand = not is_ticked and voter in box.votes
     question = Question(
         Text("correction-question"), Text("correction-yes"), is_always_asked=erases_hand
     )

@@ -158,8 +158,8 @@ def warn_of_closing(request: Request) -> Confirmation | None:
 
 @routes.button(callbacks.CloseErasureFindings, refresh=show_findings, confirm=warn_of_closing)
 def close_findings(request: Request, number: int) -> Screen:
-    request.store.texts.delete_findings(number)
-    request.audit("erasure checked")
+    if request.store.texts.delete_findings(number):
+        request.audit("erasure checked")
     return show_tasks(request).prepend(Text("erase-check-closed")).shown_as(ReplyKind.CARD)
 
 

@@ -527,6 +527,17 @@ async def test_pressed_vote_stays_in_the_hall_and_a_hand_is_erased_only_after_as
     assert await list_in_ballot(cluster) == {1, 2, 4, 5, 6, 7}
 
 
+async def test_a_mark_that_changes_nothing_is_not_journalled(cluster: World):
+    meeting = await begin(cluster, 7)
+    ballot = await assembly.close_ballot(cluster, await hold_vote(cluster, meeting))
+    journal = await cluster.rows("SELECT * FROM journal")
+
+    shown = await press_forged(cluster, ORGANISER, MarkInBallotHall(ballot.id, 3, 1))
+
+    assert has_text(shown, "hall-who-was-there")
+    assert await cluster.rows("SELECT * FROM journal") == journal
+
+
 async def test_a_page_shows_the_hall_as_ticked_options(cluster: World):
     await resolve(cluster, await begin(cluster, 6))
     browser = await telegram_user_browser(cluster, ORGANISER)
