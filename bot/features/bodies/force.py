@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly.models import Body, LegalForce, Meeting
+from bot.features.assembly.operations.cards import redraw_business
 from bot.features.bodies import services
 from bot.features.bodies.callbacks import ApplyForce
 from bot.features.bodies.force_question import FORCE, FORCE_LABELS, apply_answer
@@ -72,3 +73,4 @@ def apply_to(context: Context, body: Body, meeting: Meeting) -> None:
     if not may_reach(context, body, meeting):
         raise Refusal("body-force-cannot-apply")
     context.store.meetings.save_roll_state(replace(meeting, legal_force=body.terms.legal_force))
+    redraw_business(context, meeting.id)
