@@ -14,6 +14,7 @@ from bot.framework.confirmation import Confirm
 from bot.framework.email_links import NO_SUBJECT, subject_of
 from bot.framework.feature import Command, Route
 from bot.framework.policies import authorise_callback
+from bot.framework.records.copies import UPDATE_COPIES_JOB, update_outdated_copies
 from bot.framework.rendered import RenderedButton, RenderedScreen
 from bot.framework.request import JobContext, Request
 from bot.lib.refusal import Refusal
@@ -132,7 +133,8 @@ class CardCrawler(ChatCrawler):
         for kind, job_type in self._app.features.jobs.items():
             for job in self._store.jobs.list_waiting(kind):
                 at = max(job.due_at, self._now)
-                with self._rolled_back(), patch.object(self, "_now", at):
+                judge = ButtonJudge()  # what was tried at another time does not hold
+                with self._rolled_back(), patch.multiple(self, _now=at, _judge=judge):
                     # Overlook what the clock alone outdates: other jobs would have run by then.
                     with patch.object(self, "findings", set()):
                         untrue = self._untrue_at_start | self._check_chats("")
@@ -166,8 +168,17 @@ class CardCrawler(ChatCrawler):
         tables = frozenset(change.table for change in visit.changes) - _NOT_RECORDS
         if tables and route != "setup" and (name, role, tables) not in self.checked_changes:
             self.checked_changes.add((name, role, tables))
-            self._check_chats(name)
+            with self._rolled_back():
+                self._update_copies()
+                self._check_chats(name)
         return visit
+
+    def _update_copies(self) -> None:
+        """Run the jobs to which a long action leaves its redrawing. They are due at once."""
+        for job in self._store.jobs.list_waiting(UPDATE_COPIES_JOB):
+            update_outdated_copies(
+                JobContext(self._now, self._store, self._app, job.key, job.due_at)
+            )
 
     def _check_chats(self, action: str) -> set[HeldButton]:
         messages = {button: name for name, buttons in self._redraw() for button in buttons}

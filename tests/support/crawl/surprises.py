@@ -36,6 +36,7 @@ UNANNOUNCED_SENDING = {
 """The buttons that may write to many without the usual words, and why."""
 OWN_CLEARING = {
     ("AnswerPoll", "poll_answers.marks"): "The press takes off the tick that it shows.",
+    ("PutToVote", "ballots.typed_moment"): "People vote now, even if the words were typed earlier.",
     ("SetDone", "action_items.done_on"): "An item that is reopened was not done on any day.",
 }
 """What a button clears by its very meaning, as (button, column), and why."""
