@@ -71,10 +71,13 @@ def _list_item_roll_ids(request: Request, agenda_item: AgendaItem) -> list[int]:
 
 
 def _list_dissent(request: Request, callback: Callback) -> list[object]:
+    """Return what a press could withdraw: any dissent, until it names an organisation."""
     [(record_type, record_id)] = object_ids(callback).items()
     subject = access.load(request, Subject(record_type, record_id))
-    dissent = _find_dissent(request, subject, getattr(callback, FIELD))
-    return [dissent and dissent.text]
+    dissents = list_dissents(request, subject)
+    if organisation_id := getattr(callback, FIELD):
+        dissents = [each for each in dissents if each.organisation_id == organisation_id]
+    return [(each.text, each.author_id) for each in dissents]
 
 
 _ON_ROLL = Acting(among=_list_roll_ids, rests_on=_list_dissent)
