@@ -51,6 +51,7 @@ MUST_BE_REACHED = (
 )
 
 
+@pytest.mark.timeout(4 * 3600)
 @pytest.mark.parametrize("part", range(1, PARTS + 1))
 def test_rules_hold_in_a_long_simulation(part: int):
     counters = simulate(STEPS // PARTS, first_seed=part)

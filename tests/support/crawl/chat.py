@@ -31,7 +31,8 @@ from bot.framework.forms.engine import REVIEW_STEP, applicable_questions, curren
 from bot.framework.forms.question_types import Widget
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
-from bot.runtime.inbound.events import FileMessage
+from bot.runtime.inbound.events import FileMessage, IncomingUpdate
+from bot.runtime.inbound.reply import Reply
 from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store
@@ -369,6 +370,10 @@ class ChatCrawler:
             return FileMessage("document:new", f"new{extension}", 100)
         return find_answer(form, draft, self._now.astimezone(self._app.zone))
 
+    def _process(self, update: IncomingUpdate) -> Reply | None:
+        with self._store.sql.unit_of_work():
+            return self._cluster.dispatcher._process(self._store, update)
+
     def _send(self, role: Role, action: Action, route: str, *, is_repeat: bool = False) -> Visit:
         dispatcher = self._cluster.dispatcher
         event = self._cluster.to_event(self._store, role, action)
@@ -380,7 +385,7 @@ class ChatCrawler:
                 dispatcher._bot_id, update.update_id, self._now
             )
         try:
-            send = partial(copy_context().run, dispatcher._process, self._store, update)
+            send = partial(copy_context().run, self._process, update)
             with pytest.MonkeyPatch.context() as patch, self._layout.recording():
                 patch.setattr(my_tasks, "list_tasks", self.list_tasks)
                 visit.reply = self._growth.send(route, send) if self._growth else send()

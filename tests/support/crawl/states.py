@@ -56,6 +56,7 @@ from tests.support.crawl.assembly import (
     ISSUED,
     OPEN_VOTE,
     PHONED_VOTE,
+    PLANNED,
     PREPARED_BALLOTS,
     REMOTE_BALLOT,
     REMOTE_SECRET_BALLOT,
@@ -260,6 +261,7 @@ QUESTION_STATES = (
         for start, page in (
             (assembly.NewMeeting(), assembly.ShowMeetings()),
             (assembly.NewAbsenteeVote(), assembly.ShowBallots()),
+            (assembly.NewBallot(first_item(PLANNED)), assembly.ShowAgendaItem(first_item(PLANNED))),
             (NewLegalFormBallot(), ShowGuide()),
         )
     ),

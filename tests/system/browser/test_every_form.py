@@ -43,7 +43,7 @@ UNASKED_QUESTIONS = {
         "first_legal_force",
     },
     "meeting_edit": {"first_legal_force"},  # it is asked when a meeting or a ballot is called
-    "ballot_edit": _ONLY_OF_NEW_BALLOTS,
+    "ballot_edit": {*_ONLY_OF_NEW_BALLOTS, "first_legal_force"},
     # An answer is never printed more openly than its request first promised.
     "figure_request_edit": {"figure_in_total"},
     # They follow a name that is typed over another, which happens only in `listing_edit`.
