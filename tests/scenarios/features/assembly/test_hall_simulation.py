@@ -6,6 +6,7 @@ import pytest
 
 from bot.features.assembly.operations import corrections
 from tests.support.simulation.hall import HallSimulation, SpoiltRecordError
+from tests.support.simulation.invariants import InvariantError
 from tests.support.simulation.machine import simulate
 
 pytestmark = pytest.mark.sqlite_only
@@ -29,10 +30,11 @@ def test_long_run_reaches_later_rounds_and_signatures():
     [
         (corrections, "_describe_ballots", lambda *_: [], "changed unseen"),
         (corrections._Count, "surplus_papers", 0, "more votes than people"),
-        (corrections._Count, "due_round", None, "the round"),
+        # The model refuses such a correction, so its count may be the first thing to differ.
+        (corrections._Count, "due_round", None, "the round|the count is right"),
     ],
 )
 def test_a_missing_guard_is_found(monkeypatch, owner, guard, nothing, finding):
     monkeypatch.setattr(owner, guard, nothing)
-    with pytest.raises(SpoiltRecordError, match=finding):
+    with pytest.raises((SpoiltRecordError, InvariantError), match=finding):
         simulate(2000, machine=HallSimulation, shrinks=False)
