@@ -445,6 +445,7 @@ class VoteRepository(Repository):
         return by_ballot
 
     def has_been_organiser(self, person_id: int, *, since: datetime) -> bool:
-        load = partial(self._sql.all, "list_organisers_since", at=since)
-        rows = self._sql.load_once(("organisers since", since), load)
+        rows = self._sql.load_once(
+            ("organisers since", since), lambda: self._sql.all("list_organisers_since", at=since)
+        )
         return any(person_id in (row["id"], row["merged_into_id"]) for row in rows)
