@@ -242,11 +242,21 @@ def _prefill(request: Request, subject: Ballot | AgendaItem, acting_for: ActingF
     return {"text": dissent.text} if dissent else {}
 
 
+def _redraw(context: Context, subject: Ballot | AgendaItem) -> None:
+    """Redraw the pages that show a dissent: those of its meeting, and of its decisions."""
+    redraw_business(context, subject.meeting_id)
+    if isinstance(subject, AgendaItem):
+        for decision in context.store.decisions.list_typed(subject.meeting_id):
+            context.redraw_cards(decision, only_pages=True)
+    elif voted := context.store.decisions.find_for_ballot(subject.id):
+        context.redraw_cards(voted, only_pages=True)
+
+
 def _save(request: Request, subject: Ballot | AgendaItem, dissent: Dissent) -> None:
     """Save and announce a dissent, replacing the organisation's earlier one."""
     _find_changeable(request, subject, dissent.organisation_id)
     request.store.dissents.save(dissent)
-    redraw_business(request, subject.meeting_id)
+    _redraw(request, subject)
     about = {Subject.of(subject).type: subject.id}
     key = request.audit("dissent saved", **about, organisation=dissent.organisation_id)
     _announce(request, dissent, subject, key=key)
@@ -255,7 +265,7 @@ def _save(request: Request, subject: Ballot | AgendaItem, dissent: Dissent) -> N
 def _withdraw(request: Request, subject: Ballot | AgendaItem, organisation_id: int) -> None:
     if dissent := _find_changeable(request, subject, organisation_id):
         request.store.dissents.delete(dissent)
-        redraw_business(request, subject.meeting_id)
+        _redraw(request, subject)
         about = {Subject.of(subject).type: subject.id}
         request.audit("dissent withdrawn", **about, organisation=organisation_id)
         if dissent.is_written_by_another(request.actor.id):

@@ -11,6 +11,7 @@ from tests.support import users
 from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import dispatch_callbacks, press
+from tests.support.steps.live_cards import advance_time
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import open_card, open_details, open_remote_ballot
 from tests.support.web_client import telegram_user_browser
@@ -142,6 +143,17 @@ async def test_a_dissent_from_a_final_decision_stands_beside_it_and_reaches_staf
     assert REASON in cluster.screen(users.ORGANISER)
     assert REASON in await press(cluster, 501, callbacks.ShowDecision(1))
     assert ru("decision-has-dissent") in await press(cluster, 501, callbacks.ShowDecisions())
+
+
+async def test_a_decisions_card_in_the_chat_follows_its_dissents(cluster):
+    ballot = await adopt(cluster, "Утвердить взнос")
+    await press(cluster, 501, callbacks.ShowDecision(1))
+    await advance_time(cluster, hours=3)
+
+    await dissent(cluster, 503, ballot)
+
+    await advance_time(cluster, seconds=5)
+    assert any(REASON in message["text"] for message in cluster.messages(501))
 
 
 async def test_a_dissent_is_changed_and_withdrawn_by_its_organisation(cluster):
