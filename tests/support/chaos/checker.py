@@ -216,7 +216,10 @@ class InvariantChecker:
         assert counts == expected, "an announcement lacks deliveries"
 
     def check_restart(self, earlier: ProcessRecord, later: ProcessRecord) -> None:
-        """Assert that a process kept its predecessor's results and closed its open attempts."""
+        """Assert that a process kept its predecessor's results and closed its open attempts.
+
+        Each channel's worker closes its own before it first sends, and a kill can come between two.
+        """
         later_rows = {row["id"]: row for row in later.tables["outbox"]}
         for row in earlier.tables["outbox"]:
             if row["state"] in FINAL_STATES:
@@ -225,13 +228,12 @@ class InvariantChecker:
                 f"`uncertain_attempts` decreased: {row}"
             )
         attempts = {attempt["id"]: attempt for attempt in later.tables["outbox_attempts"]}
-        has_new_attempts = len(later.tables["outbox_attempts"]) > len(
-            earlier.tables["outbox_attempts"]
-        )
+        new_attempts = later.tables["outbox_attempts"][len(earlier.tables["outbox_attempts"]) :]
+        resumed_channels = {later_rows[new["outbox_id"]]["channel"] for new in new_attempts}
         for attempt in earlier.tables["outbox_attempts"]:
             if attempt["ended_at"] is not None:
                 assert attempts[attempt["id"]] == attempt, f"rewritten: {attempt}"
-            elif has_new_attempts:
+            elif later_rows[attempt["outbox_id"]]["channel"] in resumed_channels:
                 ended_at = attempts[attempt["id"]]["ended_at"]
                 assert ended_at is not None, f"an interrupted attempt is still open: {attempt}"
 
