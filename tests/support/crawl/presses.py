@@ -60,6 +60,7 @@ class PressCheck(ChatCrawler, Observer):
         self.findings: set[str] = set()
 
     def continue_from(self, visit: Visit) -> None:
+        self._forget_tasks()
         self._tap_buttons_twice(visit)
         for name, data in self._list_kinds(visit).items():
             if self._is_shared(data) and self._is_new("held", name, visit):
@@ -67,6 +68,7 @@ class PressCheck(ChatCrawler, Observer):
 
     def try_again(self, visit: Visit) -> None:
         """Hold a button that the crawl has met on no screen, such as that of a notice."""
+        self._forget_tasks()
         callback = visit.request
         if not isinstance(callback, Callback) or not _list_changed_tables(visit):
             return
@@ -77,6 +79,10 @@ class PressCheck(ChatCrawler, Observer):
             self._hold(
                 self._show_screen(visit.role, callback), data + request.renderer.stamp(callback)
             )
+
+    def _forget_tasks(self) -> None:
+        """Drop the kept task lists, since the observed crawler changes the data unseen."""
+        self._task_lists = {}
 
     def _is_new(self, check: str, name: str, visit: Visit) -> bool:
         key = (check, name, visit.role is Role.ORGANISER, self._is_thorough and visit.route)
