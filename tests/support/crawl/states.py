@@ -173,7 +173,7 @@ STATES = (
     ),
     State([MarkInBallotHall(HALL_BALLOTS[0], NEIGHBOUR, 0)]),
     State([AddGroupToCounts(RUNNING, NEIGHBOUR)], _MISS_VOTE),
-    State([SaveTicksAsLeft(RUNNING)], [TickAttendance(RUNNING)]),
+    State([SaveTicksAsLeft(RUNNING)], [TickAttendance(RUNNING), forms.PickOption]),
     State([NoteMessage, FillForm], [home.ShowMenu(), "Запись"]),
     State([EnterSelectedHands(HALL_BALLOTS[0], "for")], [SelectVoter(HALL_BALLOTS[0], NEIGHBOUR)]),
     State([EnterOtherHands], [assembly.ShowHands(HALL_BALLOTS[0]), AskForHands]),
