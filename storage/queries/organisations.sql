@@ -89,7 +89,8 @@ WHERE s.organisation_id = :id AND (s.is_present = 1 OR m.roll_version IS NOT NUL
     AND m.closed_at IS NULL AND m.cancel_reason IS NULL
 UNION ALL
 SELECT m.title FROM meetings m
-WHERE m.is_remote = 0 AND m.starts_at <= :now AND m.closed_at IS NULL AND m.cancel_reason IS NULL
+WHERE m.is_remote = 0 AND (m.starts_at <= :now OR m.began_at IS NOT NULL)
+    AND m.closed_at IS NULL AND m.cancel_reason IS NULL
     AND m.body_id IN (SELECT c.body_id FROM current_body_members c WHERE c.organisation_id = :id)
 ORDER BY 1 LIMIT 1;
 

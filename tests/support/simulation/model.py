@@ -540,6 +540,7 @@ class Model:
         ) or any(
             organisation in m.came
             or (m.starts_at <= self.now and organisation in self.list_members(m.body))
+            or (m.began_at and organisation in self.list_members(m.body))
             or organisation in (m.roll or ())
             for m in self.meetings
             if not (m.is_remote or m.is_over)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 
 import pytest
@@ -24,6 +25,7 @@ from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import adopt_unanimously, list_items, open_item
 from tests.support.steps.callbacks import press, press_forged
 from tests.support.steps.live_cards import advance_time
+from tests.support.steps.meetings import edit_meeting
 from tests.support.steps.minutes import (
     issue_minutes,
     person_id,
@@ -123,6 +125,17 @@ async def test_member_dropped_from_a_council_keeps_its_vote_until_the_end(cluste
     minutes, decisions = await sign(cluster, meeting)
     assert "3 из 5" in minutes
     assert decisions == [FEE]
+
+
+async def test_merge_waits_for_a_meeting_that_was_put_off_after_it_began(cluster: World):
+    """Its roll stays that of the beginning, so the duplicate would be minuted as absent."""
+    meeting = await steps.add_meeting(cluster)
+    await resolve(cluster, meeting, FEE)
+    later = (meeting.starts_at + timedelta(minutes=30)).astimezone(cluster.app.context.zone)
+    await edit_meeting(cluster, ru("label-meeting_start"), f"{later:%H:%M}", title=meeting.title)
+    assert await cluster.rows("SELECT starts_at > began_at FROM meetings") == [(True,)]
+    await press(cluster, ORGANISER, MergeOrganisations(4, 5))
+    assert meeting.title in f"{cluster.alert(ORGANISER)} {cluster.screen(ORGANISER)}"
 
 
 @pytest.mark.essential
