@@ -218,7 +218,8 @@ class InvariantChecker:
     def check_restart(self, earlier: ProcessRecord, later: ProcessRecord) -> None:
         """Assert that a process kept its predecessor's results and closed its open attempts.
 
-        Each channel's worker closes its own before it first sends, and a kill can come between two.
+        A channel's worker closes that channel's attempts before its first send. The process may be
+        killed before another worker has started, so only the channels that sent are checked.
         """
         later_rows = {row["id"]: row for row in later.tables["outbox"]}
         for row in earlier.tables["outbox"]:
